@@ -281,6 +281,16 @@ groups:
           summary: "{{ $labels.instance }} leaves out the {{ $value }} smallest lags."
           description: "Delete groups that are not needed."
 
+  # The metric comes from `gofka backup run --metrics`, through the node exporter or a Pushgateway.
+  - name: gofka-backups
+    rules:
+      - alert: GofkaBackupOld
+        expr: time() - max by (cluster_id) (gofka_backup_complete_timestamp_seconds) > 2 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The last complete backup of cluster {{ $labels.cluster_id }} is {{ $value | humanizeDuration }} old."
+          description: "`gofka backup run` has stopped, fails, or writes incomplete points. Its output says why."
+
   - name: gofka-mirrors
     rules:
       - alert: GofkaMirrorStopped

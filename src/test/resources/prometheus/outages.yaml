@@ -79,3 +79,14 @@ tests:
         eval_time: 60m
         exp_samples: [{labels: '{}', value: 1}]
       - {expr: ALERTS, eval_time: 75m, exp_samples: []}
+
+  - name: the rounds of one backup stop
+    interval: 1m
+    input_series:
+      - {series: 'gofka_backup_complete_timestamp_seconds{cluster_id="stopped"}', values: 0x130}
+      - {series: 'gofka_backup_complete_timestamp_seconds{cluster_id="running"}', values: 0+60x130}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 119m, exp_samples: []}
+      - expr: count by (alertname, cluster_id) (ALERTS{alertstate="firing"})
+        eval_time: 125m
+        exp_samples: [{labels: '{alertname="GofkaBackupOld",cluster_id="stopped"}', value: 1}]

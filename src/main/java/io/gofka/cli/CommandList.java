@@ -5,6 +5,7 @@ import io.gofka.cli.access.QuotasCommand;
 import io.gofka.cli.access.UserGroupsCommand;
 import io.gofka.cli.access.UsersCommand;
 import io.gofka.cli.aside.SetAsideCommand;
+import io.gofka.cli.backup.BackupCommand;
 import io.gofka.cli.certs.CertsCommand;
 import io.gofka.cli.chaos.ChaosCommand;
 import io.gofka.cli.cluster.BrokersCommand;
@@ -55,6 +56,7 @@ enum CommandList {
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
   STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),
   MIRROR(MirrorCommand.class, MirrorCommand.SUMMARY),
+  BACKUP(BackupCommand.class, BackupCommand.SUMMARY),
   TIERED(TieredCommand.class, TieredCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),

@@ -11,6 +11,7 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -49,6 +50,9 @@ final class RunningMirrors {
   private final MirrorLinks.Connector connector;
   private final Map<String, Running> byName = new HashMap<>();
 
+  /** A restore has no source and no manager. Its fetcher only ends the partitions. */
+  private final Map<String, MirrorFetcher> restores = new HashMap<>();
+
   RunningMirrors(BrokerContext broker, Loop loop, MirrorLinks.Connector connector) {
     this.broker = broker;
     this.loop = loop;
@@ -63,7 +67,19 @@ final class RunningMirrors {
         all.remove();
       }
     }
+    for (String name : List.copyOf(restores.keySet())) {
+      if (image.mirrors().mirror(name).filter(MirrorImage::isRestore).isEmpty()) {
+        var unused = restores.remove(name).close();
+      }
+    }
     for (MirrorImage mirror : image.mirrors().byName().values()) {
+      if (mirror.isRestore()) {
+        restores
+            .computeIfAbsent(
+                mirror.name(), name -> new MirrorFetcher(name, broker, loop, new NoSourceLogs()))
+            .onImage(image);
+        continue;
+      }
       Running running = byName.computeIfAbsent(mirror.name(), name -> start(mirror));
       running.fetcher.onImage(image);
       running.manager.onImage(image);
@@ -75,7 +91,11 @@ final class RunningMirrors {
     for (MirrorImage mirror : broker.image().get().mirrors().byName().values()) {
       if (request.name() == null || request.name().equals(mirror.name())) {
         Running running = byName.get(mirror.name());
-        progress.add(mirror, running.fetcher, running.manager.lastRound());
+        if (mirror.isRestore()) {
+          progress.add(mirror, restores.get(mirror.name()), Optional.empty());
+        } else {
+          progress.add(mirror, running.fetcher, running.manager.lastRound());
+        }
       }
     }
     return progress.answer();
@@ -98,6 +118,7 @@ final class RunningMirrors {
   }
 
   Future<?> close() {
+    restores.values().forEach(MirrorFetcher::close);
     return Future.join(byName.values().stream().map(Running::close).toList())
         .eventually(connector::close);
   }

@@ -3,6 +3,7 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLED_SHUTDOWN_ENABLE;
 import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 
+import io.gofka.backup.api.RestoreApis;
 import io.gofka.balancing.BalancingVerticle;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
@@ -310,8 +311,11 @@ final class NodeBroker {
                 clients.listen(
                     brokerId,
                     broker ->
-                        MirrorApis.addTo(
-                            BrokerApis.create(broker, stages.loops().dataLoops(), dirs, validation),
+                        RestoreApis.addTo(
+                            MirrorApis.addTo(
+                                BrokerApis.create(
+                                    broker, stages.loops().dataLoops(), dirs, validation),
+                                broker),
                             broker),
                     this::announce,
                     // No client creates one of the file's topics first. Other nodes need this

@@ -65,7 +65,8 @@ public class HelpTextsTest {
           command
               .getCommandSpec()
               .qualifiedName()
-              .matches("gofka metadata (inspect|plan|recover|rejoin)");
+              .matches(
+                  "gofka (metadata (inspect|plan|recover|rejoin)|backup( list| verify| forget)?)");
       boolean isForPods = command.getCommandSpec().qualifiedName().startsWith("gofka kubernetes");
       if (!LOCAL.contains(command.getCommandName())
           && !isForPods

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with a mirror: see {@link MirrorWorkload} and {@link MirrorHistory}. */
 @ExtendWith(QuietLogs.class)
 class MirrorSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 16, 90);
+  private static final Seeds SEEDS = Seeds.of(1, 16, 80);
 
   @Test
   void seedsThatFailedOnceDoSoNoMore() {

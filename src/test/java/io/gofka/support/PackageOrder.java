@@ -20,6 +20,7 @@ public final class PackageOrder {
           "streams",
           "tools",
           "mirror",
+          "backup",
           "balancing",
           "dashboard",
           "chaos",

@@ -20,7 +20,9 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.ScrubLogsRequest;
+import io.gofka.protocol.message.UpdateRestoreRequest;
 import io.gofka.protocol.message.VerifyTierRequest;
+import io.gofka.protocol.message.WriteRestoreRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -147,6 +149,8 @@ final class HostileFrames {
         List.of(
             Map.entry(
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
+            Map.entry(ApiKey.UPDATE_RESTORE, new UpdateRestoreRequest().name(name)),
+            Map.entry(ApiKey.WRITE_RESTORE, new WriteRestoreRequest().name(name)),
             Map.entry(ApiKey.VERIFY_TIER, new VerifyTierRequest().topic(name).partition(step)),
             Map.entry(
                 ApiKey.ELECT_BY_LOGS,

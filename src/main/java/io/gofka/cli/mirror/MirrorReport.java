@@ -41,6 +41,16 @@ final class MirrorReport {
   static void print(MirrorStatus status, PrintWriter out) {
     DescribedMirror mirror = status.mirror();
     out.println(Printable.of(mirror.name() + ": " + headline(status)));
+    if (isRestore(mirror)) {
+      out.println(
+          "Topics: "
+              + status.topics().stream().map(TopicStatus::name).collect(Collectors.joining(", ")));
+      out.println(
+          "Unless `gofka backup restore` is running, repeat that command, or give up with `gofka mirror remove "
+              + mirror.name()
+              + " --delete-topics`.");
+      return;
+    }
     if (!mirror.topicPattern().equals(MirrorImage.DEFAULT_TOPICS)) {
       out.println("Topics: " + Printable.of(mirror.topicPattern()));
     }
@@ -87,7 +97,14 @@ final class MirrorReport {
     return lines.stream().map(Printable::of).collect(Collectors.joining(System.lineSeparator()));
   }
 
+  static boolean isRestore(DescribedMirror mirror) {
+    return mirror.source().startsWith(MirrorImage.RESTORED_POINT);
+  }
+
   private static String headline(MirrorStatus status) {
+    if (isRestore(status.mirror())) {
+      return "unfinished restore of the " + status.mirror().source();
+    }
     StringBuilder text = new StringBuilder(status.activity().text(status.mirror().source()));
     if (status.offsetsBehind().isPresent()) {
       text.append(", ").append(Counts.of(status.offsetsBehind().getAsLong(), "record"));

@@ -4,7 +4,7 @@ import io.gofka.cli.ClientConnection;
 import java.util.regex.Pattern;
 
 /** Refuses lists and wildcards: as regular expressions they are valid, and match other names. */
-final class PatternOptions {
+public final class PatternOptions {
   /** Quotations, escapes, classes and counts. */
   private static final Pattern ENCLOSED =
       Pattern.compile("\\\\Q.*?\\\\E|\\\\.|\\[[^]]*]|\\{\\d+,\\d*}");
@@ -16,7 +16,7 @@ final class PatternOptions {
   /**
    * @param text null if the option isn't given
    */
-  static void check(ClientConnection connection, String option, String text) {
+  public static void check(ClientConnection connection, String option, String text) {
     String open = text == null ? "" : ENCLOSED.matcher(text).replaceAll(".");
     if (open.contains(",")) {
       throw connection.mistake(

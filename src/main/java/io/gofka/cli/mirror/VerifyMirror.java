@@ -61,6 +61,12 @@ final class VerifyMirror implements Callable<Integer> {
     return connection.use(
         here -> {
           DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
+          if (MirrorReport.isRestore(mirror)) {
+            return connection.fail(
+                new CommandError(
+                    "REFUSED",
+                    "'" + name + "' is a restore; `gofka backup verify` checks its backup."));
+          }
           return mirror.topics().stream().allMatch(PromoteMirror::hasEnded)
               ? connection.fail(
                   new CommandError(

@@ -9,7 +9,9 @@ public enum MirrorAction {
   SET(1),
   REMOVE(2),
   /** Also deletes the topics that are not promoted. */
-  REMOVE_WITH_TOPICS(3);
+  REMOVE_WITH_TOPICS(3),
+  /** Creates a mirror whose records come from {@code gofka backup restore}. */
+  CREATE_RESTORE(4);
 
   private final byte code;
 

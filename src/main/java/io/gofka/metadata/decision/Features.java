@@ -79,6 +79,8 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_USER_GROUPS = 3;
 
   static final short FIRST_GOFKA_VERSION_WITH_REMOVALS = 4;
+  static final short FIRST_GOFKA_VERSION_WITH_RESTORES = 4;
+
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -57,7 +58,12 @@ public final class MirrorDecisions {
     List<MetadataRecord> records =
         switch (action) {
           case CREATE -> create(image, request);
-          case SET -> List.of(changed(image, existing(image, request.name()), request));
+          case CREATE_RESTORE -> createRestore(image, request);
+          case SET -> {
+            MirrorImage old = existing(image, request.name());
+            old.requireSource();
+            yield List.of(changed(image, old, request));
+          }
           case REMOVE, REMOVE_WITH_TOPICS -> remove(image, request, action);
         };
     if (levels.isEmpty()) {
@@ -101,8 +107,54 @@ public final class MirrorDecisions {
                     "there is no mirror '" + name + "'; `gofka mirror` lists all"));
   }
 
-  private List<MetadataRecord> create(ClusterImage image, AlterMirrorRequest request) {
-    String name = request.name();
+  /**
+   * The records that raise gofka.version for a restore; none for another request.
+   *
+   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
+   */
+  public static List<MetadataRecord> allowingRestore(
+      ClusterImage image, AlterMirrorRequest request) {
+    return request.action() == MirrorAction.CREATE_RESTORE.code()
+        ? FeatureDecisions.allowing(
+            image, "`gofka backup restore`", Features.FIRST_GOFKA_VERSION_WITH_RESTORES)
+        : List.of();
+  }
+
+  /**
+   * The backup may be this cluster's own, with the ids of producers that still run. A new batch of
+   * such a producer could pass for the repetition of a restored batch. So all ids that are given
+   * from now on are higher, and the restored topics take only these ids.
+   */
+  private List<MetadataRecord> createRestore(ClusterImage image, AlterMirrorRequest request) {
+    checkNew(image, request.name());
+    if (request.source() == null
+        || !NAME.matcher(request.source()).matches()
+        || request.sourceClusterId() == null) {
+      throw invalid("a restore needs the name of a point, and the id of the backup's cluster");
+    }
+    List<MetadataRecord> records = new ArrayList<>(allowingRestore(image, request));
+    long next = image.nextProducerId();
+    records.add(
+        ToRecord.lostEpochs(
+            next < ProducerIds.FIRST_HIGH_ID ? ProducerIdBlocks.firstHighId(random) : next + 1));
+    records.add(
+        ToRecord.mirror(
+            new MirrorImage(
+                request.name(),
+                MirrorImage.RESTORED_POINT + request.source(),
+                request.sourceClusterId(),
+                MirrorImage.DEFAULT_TOPICS,
+                "",
+                MirrorImage.DEFAULT_GROUPS,
+                Set.of(),
+                Map.of(),
+                false,
+                MirrorImage.NO_THROTTLE,
+                image.metadataOffset() + 1)));
+    return records;
+  }
+
+  private static void checkNew(ClusterImage image, String name) {
     if (!NAME.matcher(name).matches()) {
       throw invalid(
           "a mirror's name has up to 100 ASCII letters, digits, '.', '_' and '-', and begins with a letter or digit");
@@ -114,6 +166,11 @@ public final class MirrorDecisions {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION, "a cluster has at most " + MAX_MIRRORS + " mirrors");
     }
+  }
+
+  private List<MetadataRecord> create(ClusterImage image, AlterMirrorRequest request) {
+    String name = request.name();
+    checkNew(image, name);
     String clusterId = request.sourceClusterId();
     if (request.source() == null || clusterId == null || clusterId.isEmpty()) {
       throw invalid("a new mirror needs the address and the cluster id of its source");

@@ -163,7 +163,8 @@ final class MirrorUpdate {
     UUID id = image.topicsByName().get(name).id();
     put(
         MirroredTopicImage.copying(
-            id, mirror.name(), creation.sourceTopicId(), creation.timestampMs()));
+                id, mirror.name(), creation.sourceTopicId(), creation.timestampMs())
+            .withFirstProducerId(mirror.isRestore() ? image.firstSafeProducerId() : 0));
   }
 
   private void grow(MirroredTopicImage topic, MirroredGrowth growth) {
@@ -188,10 +189,11 @@ final class MirrorUpdate {
     add(configs.decide(image, new Alteration.Replacement(resource, overrides)));
   }
 
-  private static Map<String, String> copied(List<MirroredConfig> settings) {
+  private Map<String, String> copied(List<MirroredConfig> settings) {
+    boolean isRestore = MirrorDecisions.existing(image, command.mirror()).isRestore();
     Map<String, String> copied = new TreeMap<>();
     for (MirroredConfig setting : settings) {
-      if (MirrorOwnership.isLocal(setting.key())) {
+      if (MirrorOwnership.isLocal(setting.key()) && !isRestore) {
         throw new ApiException(
             ErrorCode.INVALID_CONFIG, setting.key() + " is not copied by mirrors");
       }

@@ -98,7 +98,7 @@ public final class TopicProtection {
         .mirrored(topic)
         .filter(MirroredTopicImage::isReadOnly)
         .flatMap(it -> image.mirrors().mirror(it.mirror()))
-        .filter(it -> it.source().startsWith(MirrorImage.RESTORED_POINT))
+        .filter(MirrorImage::isRestore)
         .isPresent();
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.metadata.image;
 
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import java.util.Map;
 import java.util.Set;
 import org.pcollections.TreePMap;
@@ -50,6 +52,23 @@ public record MirrorImage(
 
   private static TreePSet<String> sorted(Set<String> names) {
     return names instanceof TreePSet<String> shared ? shared : TreePSet.from(names);
+  }
+
+  /** Whether {@code gofka backup restore} sends the records, so that brokers have no source. */
+  public boolean isRestore() {
+    return source.startsWith(RESTORED_POINT);
+  }
+
+  /**
+   * @throws ApiException POLICY_VIOLATION for a restore
+   */
+  public void requireSource() {
+    if (isRestore()) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION,
+          "'%s' is an unfinished restore: repeat `gofka backup restore`, or give it up with `gofka mirror remove %s --delete-topics`"
+              .formatted(name, name));
+    }
   }
 
   /** The mirror with one more exclusion. */

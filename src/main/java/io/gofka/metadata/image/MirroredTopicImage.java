@@ -23,6 +23,8 @@ import org.pcollections.TreePSet;
  * @param unsureAtMs wall clock: when a leader last reported that; 0 for never
  * @param skips by partition: what the source deleted before it was copied
  * @param endedPartitions while ENDING: those whose leaders have reported their end
+ * @param firstProducerId of a topic from a backup, whose batches may have this cluster's lower ids;
+ *     otherwise 0
  */
 public record MirroredTopicImage(
     UUID topicId,
@@ -35,7 +37,8 @@ public record MirroredTopicImage(
     boolean unsure,
     long unsureAtMs,
     Map<Integer, Skip> skips,
-    Set<Integer> endedPartitions) {
+    Set<Integer> endedPartitions,
+    long firstProducerId) {
   public static final String NO_MIRROR = "";
 
   public enum State {
@@ -117,7 +120,8 @@ public record MirroredTopicImage(
         false,
         0,
         Map.of(),
-        Set.of());
+        Set.of(),
+        0);
   }
 
   /** Whether clients can't write to it. */
@@ -137,7 +141,8 @@ public record MirroredTopicImage(
         unsure,
         unsureAtMs,
         skips,
-        ended);
+        ended,
+        firstProducerId);
   }
 
   public MirroredTopicImage stopped(StopReason why, String found) {
@@ -152,7 +157,8 @@ public record MirroredTopicImage(
         unsure,
         unsureAtMs,
         skips,
-        endedPartitions);
+        endedPartitions,
+        firstProducerId);
   }
 
   public MirroredTopicImage withCompleteness(long timestampMs, boolean isUnsure) {
@@ -167,7 +173,8 @@ public record MirroredTopicImage(
         isUnsure,
         unsureAtMs,
         skips,
-        endedPartitions);
+        endedPartitions,
+        firstProducerId);
   }
 
   public MirroredTopicImage unsureAt(long timestampMs) {
@@ -182,7 +189,8 @@ public record MirroredTopicImage(
         true,
         Math.max(unsureAtMs, timestampMs),
         skips,
-        endedPartitions);
+        endedPartitions,
+        firstProducerId);
   }
 
   /** Wall clock: the source's earlier deletions are here, or the next comparison checks them. */
@@ -209,7 +217,24 @@ public record MirroredTopicImage(
         unsure,
         unsureAtMs,
         all,
-        endedPartitions);
+        endedPartitions,
+        firstProducerId);
+  }
+
+  public MirroredTopicImage withFirstProducerId(long first) {
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        state,
+        reason,
+        detail,
+        completeAtMs,
+        unsure,
+        unsureAtMs,
+        skips,
+        endedPartitions,
+        first);
   }
 
   MirroredTopicImage withoutMirror() {
@@ -224,6 +249,7 @@ public record MirroredTopicImage(
         unsure,
         unsureAtMs,
         skips,
-        endedPartitions);
+        endedPartitions,
+        firstProducerId);
   }
 }

@@ -78,6 +78,13 @@ public enum TopicWriters {
     if (producerId == RecordBatch.NO_PRODUCER_ID) {
       return Optional.empty();
     }
+    if (writers.beganWithMirror()
+        && producerId < image.mirrors().topics().get(partition.topicId()).firstProducerId()) {
+      return Optional.of(
+          "topic %s was restored from a backup, and producer id %s is older than that;"
+                  .formatted(partition.topic(), producerId)
+              + " restart this producer, so that it gets a new id");
+    }
     if (writers.beganWithMirror() && producerId < ProducerIds.FIRST_HIGH_ID) {
       return Optional.of(
           "topic %s was mirrored from another cluster, which may have used producer id %s too;"

@@ -202,7 +202,8 @@ public final class ToImage {
                 Collectors.toMap(
                     it -> it.partition(),
                     it -> new MirroredTopicImage.Skip(it.count(), it.endOffset()))),
-        Set.copyOf(record.endedPartitions()));
+        Set.copyOf(record.endedPartitions()),
+        record.firstProducerId());
   }
 
   public static AclImage acl(AclRecord record) {

@@ -259,6 +259,7 @@ public final class ToRecord {
         .completeAtMs(topic.completeAtMs())
         .unsure(topic.unsure())
         .unsureAtMs(topic.unsureAtMs())
+        .firstProducerId(topic.firstProducerId())
         .skips(
             topic.skips().entrySet().stream()
                 .map(

@@ -28,8 +28,9 @@ final class AlterMirrorHandler implements ApiHandler<AlterMirrorRequest> {
   @Override
   public Future<Reply> handle(AlterMirrorRequest request, RequestContext context) {
     broker.requireOnCluster(context, Operation.ALTER);
-    // The active controller may run an earlier release, which doesn't check this.
+    // The active controller may run an earlier release, which doesn't check these.
     var unused = MirrorDecisions.allowingLogin(broker.image().get(), request);
+    unused = MirrorDecisions.allowingRestore(broker.image().get(), request);
     Future<String> sourceId =
         request.source() != null && "".equals(request.sourceClusterId())
             ? broker.bus().request(MirrorAddresses.MIRROR_SOURCE_ID, request)

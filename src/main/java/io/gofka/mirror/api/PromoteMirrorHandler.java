@@ -59,6 +59,9 @@ final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorRequest> {
                         "there is no mirror '" + ClientName.shown(request.name()) + "'"));
     var command = new UpdateMirrorCommand().mirror(mirror.name()).mirrorVersion(mirror.version());
     List<UUID> ids = request.topicIds().stream().distinct().toList();
+    if (step != PromotionStep.CONFIRM) {
+      mirror.requireSource();
+    }
     Future<PromoteMirrorResponse> answer =
         switch (step) {
           case CHECK, RECHECK -> broker.bus().request(MirrorAddresses.CHECK_PROMOTION, request);

@@ -27,7 +27,7 @@ import java.util.UUID;
  * carries it out. Confined to its event loop.
  */
 public final class MirrorFetcher {
-  static final int TICK_MS = 50;
+  public static final int TICK_MS = 50;
 
   /** Nothing is fetched while unfinished appends hold more bytes than this. */
   private static final long MAX_APPENDING_BYTES = 32 * 1024 * 1024;
@@ -69,7 +69,8 @@ public final class MirrorFetcher {
     mirror = image.mirrors().mirror(name).orElse(null);
     Map<TopicIdPartition, Led> next = new HashMap<>();
     for (MirroredTopicImage mirrored : image.mirrors().topicsOf(name)) {
-      if (mirrored.isReadOnly()) {
+      // The records of a restore come from its command; only their end is left to the leaders.
+      if (mirror.isRestore() ? mirrored.state() == State.ENDING : mirrored.isReadOnly()) {
         image.topic(mirrored.topicId()).ifPresent(topic -> follow(image, topic, mirrored, next));
       }
     }

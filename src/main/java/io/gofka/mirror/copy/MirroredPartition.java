@@ -382,7 +382,7 @@ public final class MirroredPartition {
    * Whether the step skips records that should have been copied; the controller has to count them
    * before it is carried out. What the source deleted before the mirror began is no loss.
    */
-  boolean losesRecords(CopyStep step) {
+  public boolean losesRecords(CopyStep step) {
     return step instanceof MoveStart move
         && move.logStartOffset() > move.logEndOffset()
         && (move.logEndOffset() > 0 || sawFirstOffset);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param id in this cluster
  * @param leaderEpoch in this cluster
  */
-record PendingStep(
+public record PendingStep(
     TopicIdPartition id, int leaderEpoch, MirroredPartition rules, CopyStep step, Clock clock) {
   static List<PendingStep> ofKind(Class<? extends CopyStep> kind, List<PendingStep> steps) {
     return steps.stream().filter(pending -> kind.isInstance(pending.step)).toList();

@@ -27,7 +27,7 @@ import java.util.Map;
  * TrailingGap} is confirmed by a second fetch on another connection, so that the long wait of this
  * fetch delays no other partition.
  */
-final class SourceSteps {
+public final class SourceSteps {
   /** For all ordinary fetches in flight together; a single larger batch comes all the same. */
   private static final int MAX_FETCHED_BYTES = 32 * 1024 * 1024;
 
@@ -84,14 +84,14 @@ final class SourceSteps {
   private long throttleBytesPerSecond = MirrorImage.NO_THROTTLE;
   private double throttledUntilMs = Double.NEGATIVE_INFINITY;
 
-  SourceSteps(SourceLogs source, Clock clock, Runnable onAnswered) {
+  public SourceSteps(SourceLogs source, Clock clock, Runnable onAnswered) {
     this.source = source;
     this.clock = clock;
     this.onAnswered = onAnswered;
   }
 
   /** Fetches wait for {@link #maybeFetch}. */
-  void carryOut(List<PendingStep> steps, MirrorImage mirror) {
+  public void carryOut(List<PendingStep> steps, MirrorImage mirror) {
     findLeaders(PendingStep.ofKind(CopyStep.FindLeader.class, steps), mirror);
     PendingStep.groups(
             PendingStep.ofKind(FindRange.class, steps),
@@ -175,7 +175,7 @@ final class SourceSteps {
    * answer. If the appends last a whole tick, the fetch is sent without these partitions, and waits
    * only one tick at the source.
    */
-  void maybeFetch(MirrorImage mirror, boolean isTick) {
+  public void maybeFetch(MirrorImage mirror, boolean isTick) {
     if (mirror.throttleBytesPerSecond() != throttleBytesPerSecond) {
       throttleBytesPerSecond = mirror.throttleBytesPerSecond();
       throttledUntilMs = Double.NEGATIVE_INFINITY;
@@ -312,7 +312,7 @@ final class SourceSteps {
     return answer.records() == null ? Unpooled.EMPTY_BUFFER : (ByteBuf) answer.records().part();
   }
 
-  Future<Void> close() {
+  public Future<Void> close() {
     return source.close();
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.config.ValidationKeys;
@@ -22,7 +23,8 @@ import java.util.TreeSet;
  *
  * @param omitted the source's settings that Gofka doesn't know or refuses, as {@code name=value}
  */
-record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<String> omitted) {
+public record MirroredSettings(
+    NavigableMap<String, String> overrides, NavigableSet<String> omitted) {
   private static final List<String> TIMESTAMP_LIMITS =
       List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
@@ -55,7 +57,11 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
    * A topic that is tiered here stays so: the bucket may have records that the source still has.
    */
   static MirroredSettings of(String topic, SourceView.Settings source, LocalView local) {
-    ClusterImage image = local.image();
+    return of(topic, source, local.image(), local.config());
+  }
+
+  public static MirroredSettings of(
+      String topic, SourceView.Settings source, ClusterImage image, BrokerConfig config) {
     boolean tiered =
         image.mirrored(topic).flatMap(it -> image.tiers().topic(it.topicId())).isPresent();
     boolean hasBucket = tiered || BrokerBucket.whyNotShared(image).isEmpty();
@@ -77,7 +83,7 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
         .forEach(name -> settings.omitted.add(name + "=" + settings.overrides.remove(name)));
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
-    settings.omit(TopicConfigs.validate(settings.overrides, local.config()));
+    settings.omit(TopicConfigs.validate(settings.overrides, config));
     KEEP_EVERYTHING.forEach(settings.overrides::putIfAbsent);
     return settings;
   }
@@ -103,6 +109,11 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
   /** Without a bucket, only remote.storage.enable is named among the omitted ones. */
   private static boolean needsTiers(String name) {
     return name.startsWith("remote.log.") || name.startsWith("local.retention.");
+  }
+
+  /** Whether the source's value counts also if the topic doesn't set it. */
+  public static boolean takesDefault(String name) {
+    return EFFECTIVE.contains(name) || name.equals(TIMESTAMP_DIFFERENCE);
   }
 
   private static boolean isCopied(String name, SourceView.Settings source) {

@@ -23,6 +23,7 @@ import io.gofka.tools.admin.Tools;
 import io.gofka.tools.admin.TopicListing;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -66,6 +68,25 @@ public final class SourceReader {
    *     that always has one would never be copied.
    */
   public Uni<Listing<SourceView>> read(ClusterImage image, boolean stable) {
+    List<Copied> copied = new ArrayList<>();
+    for (MirroredTopicImage topic : image.mirrors().topicsOf(mirror.name())) {
+      if (topic.state() == MirroredTopicImage.State.COPYING) {
+        TopicImage here = image.topic(topic.topicId()).orElseThrow();
+        copied.add(new Copied(here.name(), topic.sourceTopicId(), here.partitions().size()));
+      }
+    }
+    return read(copied, image, stable);
+  }
+
+  /** For a copy outside a cluster. Earlier topics that the patterns don't select are left out. */
+  public Uni<Listing<SourceView>> read(List<Copied> earlier) {
+    return read(
+        earlier.stream().filter(it -> selection.hasTopic(it.name)).toList(),
+        ClusterImage.EMPTY,
+        false);
+  }
+
+  private Uni<Listing<SourceView>> read(List<Copied> copied, ClusterImage image, boolean stable) {
     Uni<Listing<List<Acl>>> acls =
         mirror.acls()
             ? listing(source.acls().list().map(SourceReader::copied))
@@ -75,17 +96,20 @@ public final class SourceReader {
         source
             .connect()
             .chain(() -> Uni.combine().all().unis(sourceGroups(stable), acls).asTuple())
-            .chain(first -> view(first.getItem1(), first.getItem2(), image)));
+            .chain(first -> view(first.getItem1(), first.getItem2(), copied, image)));
   }
 
   private Uni<SourceView> view(
-      Listing<Map<String, GroupView>> groups, Listing<List<Acl>> acls, ClusterImage image) {
+      Listing<Map<String, GroupView>> groups,
+      Listing<List<Acl>> acls,
+      List<Copied> copied,
+      ClusterImage image) {
     return source
         .topics()
         .listing()
         .chain(
             listed ->
-                topics(listed, image)
+                topics(listed, copied)
                     .map(
                         it ->
                             new SourceView(
@@ -182,22 +206,17 @@ public final class SourceReader {
   private static String cause(Throwable failure) {
     return failure.getCause() instanceof ApiException refusal
             && refusal.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED
-        ? "the mirror's user needs Describe on the cluster"
+        ? "the user needs Describe on the cluster"
         : Objects.toString(failure.getMessage(), failure.toString());
   }
 
-  private Uni<Map<String, Listing<Topic>>> topics(TopicListing listed, ClusterImage image) {
+  private Uni<Map<String, Listing<Topic>>> topics(TopicListing listed, List<Copied> earlier) {
     Map<String, Listing<Topic>> topics = new HashMap<>();
     if (!listed.clusterId().equals(mirror.sourceClusterId())) {
       return Uni.createFrom().item(topics);
     }
     Map<String, Copied> copied = new HashMap<>();
-    for (MirroredTopicImage topic : image.mirrors().topicsOf(mirror.name())) {
-      if (topic.state() == MirroredTopicImage.State.COPYING) {
-        TopicImage here = image.topic(topic.topicId()).orElseThrow();
-        copied.put(here.name(), new Copied(here, topic));
-      }
-    }
+    earlier.forEach(topic -> copied.put(topic.name, topic));
     Set<String> names = new HashSet<>(listed.topics().keySet());
     names.addAll(listed.errors().keySet());
     names.removeIf(name -> !copied.containsKey(name) && !selection.hasTopic(name));
@@ -235,7 +254,7 @@ public final class SourceReader {
 
   private static String cause(ErrorCode error) {
     return error == ErrorCode.TOPIC_AUTHORIZATION_FAILED
-        ? "the mirror's user needs Read and DescribeConfigs on it"
+        ? "the user needs Read and DescribeConfigs on it"
         : error.toString();
   }
 
@@ -247,13 +266,11 @@ public final class SourceReader {
   }
 
   /** A topic that is being copied. */
-  record Copied(TopicImage here, MirroredTopicImage state) {
+  public record Copied(String name, UUID sourceTopicId, int partitions) {
     boolean isGoneFrom(TopicListing listed) {
-      TopicLayout layout = listed.topics().get(here.name());
+      TopicLayout layout = listed.topics().get(name);
       return layout == null
-          || topic(layout, NO_SETTINGS)
-              .recreation(state.sourceTopicId(), here.partitions().size())
-              .isPresent();
+          || topic(layout, NO_SETTINGS).recreation(sourceTopicId, partitions).isPresent();
     }
 
     /**
@@ -261,7 +278,7 @@ public final class SourceReader {
      */
     Optional<String> doubt(List<TopicListing> answers, String clusterId) {
       for (TopicListing answer : answers) {
-        ErrorCode error = answer.errors().get(here.name());
+        ErrorCode error = answer.errors().get(name);
         if (error != null && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
           return Optional.of(cause(error));
         }
@@ -282,7 +299,7 @@ public final class SourceReader {
     if (doubted.isEmpty()) {
       return Uni.createFrom().voidItem();
     }
-    List<String> names = doubted.stream().map(it -> it.here.name()).toList();
+    List<String> names = doubted.stream().map(it -> it.name).toList();
     return listing(source.topics().listingOfEachBroker(names))
         .invoke(
             answers -> {
@@ -291,7 +308,7 @@ public final class SourceReader {
                     .value()
                     .map(all -> topic.doubt(all, mirror.sourceClusterId()))
                     .orElse(Optional.of(answers.failure()))
-                    .ifPresent(cause -> topics.put(topic.here.name(), Listing.failed(cause)));
+                    .ifPresent(cause -> topics.put(topic.name, Listing.failed(cause)));
               }
             });
   }

@@ -36,7 +36,7 @@ public record SourceView(
    */
   public record Topic(UUID id, int partitions, int replicas, Listing<Settings> settings) {
     /** How it shows that this is not the topic that is being copied; empty if nothing does. */
-    Optional<String> recreation(UUID copiedId, int copiedPartitions) {
+    public Optional<String> recreation(UUID copiedId, int copiedPartitions) {
       if (!id.equals(Uuids.ZERO) && !copiedId.equals(Uuids.ZERO)) {
         return id.equals(copiedId)
             ? Optional.empty()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.gofka.backup.api.RestoreApis;
 import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.TransactionAddresses;
@@ -30,8 +31,10 @@ import org.junit.jupiter.api.TestFactory;
 class AuthorizationTest extends GroupBroker {
   private ApiRegistry apis(RefusingAuthorizer authorizer) {
     var context = broker.context.withAuthorizer(authorizer);
-    return MirrorApis.addTo(
-        BrokerApis.create(context, 1, LogDirs.of(directory.toString()), new NoValidation()),
+    return RestoreApis.addTo(
+        MirrorApis.addTo(
+            BrokerApis.create(context, 1, LogDirs.of(directory.toString()), new NoValidation()),
+            context),
         context);
   }
 

@@ -3,6 +3,7 @@ package io.gofka.broker.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.backup.api.RestoreApis;
 import io.gofka.docs.MarkdownTable;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -73,8 +74,9 @@ class ProtocolPageTest {
 
   private ApiRegistry brokers() {
     LogDirs directories = new LogDirs(List.of(), new TreeMap<>());
-    return MirrorApis.addTo(
-        BrokerApis.create(context, 1, directories, new NoValidation()), context);
+    return RestoreApis.addTo(
+        MirrorApis.addTo(BrokerApis.create(context, 1, directories, new NoValidation()), context),
+        context);
   }
 
   private static String nameOf(ApiHandler<?> handler) {

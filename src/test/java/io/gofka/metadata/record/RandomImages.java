@@ -168,7 +168,8 @@ final class RandomImages {
                     random.nextBoolean(),
                     random.nextInt(3),
                     Map.of(random.nextInt(3), new MirroredTopicImage.Skip(random.nextInt(9), 9)),
-                    Set.copyOf(some(List.of(0, 1, 2))))));
+                    Set.copyOf(some(List.of(0, 1, 2))),
+                    random.nextInt(3))));
       }
     }
     if (random.nextBoolean()) {

@@ -137,7 +137,8 @@ class RecordBytesTest {
           true,
           0,
           Map.of(2, new MirroredTopicImage.Skip(3, 4)),
-          Set.of(1));
+          Set.of(1),
+          0);
 
   /** Records that add to an empty image, in an order in which they fit. */
   private static List<Arguments> additions() {

@@ -97,7 +97,7 @@ class SourceReaderTest {
     both.select("none", "", "none", true);
     try (Gofka guest = connect("guest")) {
       assertEquals(
-          "the mirror's user needs Describe on the cluster",
+          "the user needs Describe on the cluster",
           read(guest).value().orElseThrow().acls().failure());
     }
   }
@@ -160,7 +160,7 @@ class SourceReaderTest {
         plan.steps());
     assertEquals(
         List.of(
-            "Topic hidden at the source can't be read: the mirror's user needs Read and DescribeConfigs on it"),
+            "Topic hidden at the source can't be read: the user needs Read and DescribeConfigs on it"),
         plan.problems().stream().map(MirrorPlan.Problem::message).toList());
     assertFalse(await(Tools.of(owner).topics().listing()).topics().containsKey("app-brief"));
   }
@@ -168,7 +168,11 @@ class SourceReaderTest {
   @Test
   void oneBrokerThatHasTheTopicKeepsItFromBeingStopped() {
     both.mirrored("t", 0);
-    var copied = new SourceReader.Copied(both.image.topic("t").orElseThrow(), both.state("t"));
+    var copied =
+        new SourceReader.Copied(
+            "t",
+            both.state("t").sourceTopicId(),
+            both.image.topic("t").orElseThrow().partitions().size());
     var layout = new TopicLayout("t", both.state("t").sourceTopicId(), false, List.of());
     var has = new TopicListing("c", Map.of("t", layout), Map.of());
     var lacks = new TopicListing("c", Map.of(), Map.of("t", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));

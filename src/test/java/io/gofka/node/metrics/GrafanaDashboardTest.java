@@ -25,9 +25,10 @@ class GrafanaDashboardTest {
   /** Comments and annotations may name metrics that no rule uses. */
   private static final Pattern PROSE = Pattern.compile("(?m)^ *(#|summary:|description:).*$");
 
+  /** The dashboard shows a job's nodes, and no node has the metric of backups. */
   @Test
   void everyMetricOfAnAlertHasAPanel() throws IOException {
-    assertEquals(Set.of(), without(ofRules(), ofPanels()));
+    assertEquals(Set.of("gofka_backup_complete_timestamp_seconds"), without(ofRules(), ofPanels()));
   }
 
   @Test

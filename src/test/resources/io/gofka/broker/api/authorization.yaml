@@ -583,6 +583,16 @@ PromoteMirror:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+UpdateRestore:
+  request: {name: old}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+WriteRestore:
+  request: {name: old}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 ElectByLogs:
   request: {withoutBrokers: [1]}
   asks: [ALTER CLUSTER kafka-cluster]

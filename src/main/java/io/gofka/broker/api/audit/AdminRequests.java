@@ -45,6 +45,7 @@ import io.gofka.protocol.message.ScrubLogsRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterControllerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
+import io.gofka.protocol.message.UpdateRestoreRequest;
 import io.gofka.protocol.message.WriteTxnMarkersRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +120,7 @@ final class AdminRequests {
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
+          case UPDATE_RESTORE -> restore((UpdateRestoreRequest) request);
           case CLAIM_BUCKET, EXPORT_METADATA -> "";
           case DELETE_SET_ASIDE -> ((DeleteSetAsideRequest) request).folder();
           case GIVE_UP_RECORDS -> partition((GiveUpRecordsRequest) request);
@@ -242,6 +244,13 @@ final class AdminRequests {
                     entry.entity(),
                     e -> e.entityType() + " " + Objects.toString(e.entityName(), "<default>")),
                 list(entry.ops(), op -> op.key() + (op.remove() ? " removed" : "=" + op.value()))));
+  }
+
+  private static String restore(UpdateRestoreRequest request) {
+    return with(
+        request.name(),
+        (request.finishes() ? "finish " : "create ")
+            + list(request.topics(), topic -> topic.name()));
   }
 
   private static String mirror(AlterMirrorRequest request) {

@@ -1,0 +1,32 @@
+package io.gofka.backup;
+
+/** A backup or restore can't go on. The message has sentences for users, with the remedy. */
+public final class BackupException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** The names are the codes in the command's JSON. */
+  public enum Kind {
+    BACKUP_DAMAGED,
+    /** It is another cluster's backup. */
+    BACKUP_FOREIGN,
+    /** A later release has written it. */
+    BACKUP_NEWER,
+    BACKUP_NOT_FOUND,
+    /** The folder or the bucket fails. */
+    BACKUP_UNAVAILABLE,
+    REFUSED,
+    /** The command may succeed when it is repeated. */
+    UNFINISHED
+  }
+
+  private final Kind kind;
+
+  public BackupException(Kind kind, String message) {
+    super(message);
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+}

@@ -1,0 +1,231 @@
+package io.gofka.backup.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gofka.backup.format.SavedPartition.Mark;
+import io.gofka.backup.format.SavedTopic.Chain;
+import io.gofka.common.TopicPartition;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.mirror.plan.SourceView;
+import io.netty.buffer.ByteBufUtil;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/** Writes and reads a point, as the package describes it. */
+public final class PointBytes {
+  private interface Writer<T> {
+    void write(T element) throws IOException;
+  }
+
+  private interface Reader<T> {
+    T read() throws IOException;
+  }
+
+  private PointBytes() {}
+
+  public static byte[] write(PointName name, Point point) {
+    var body = new ByteArrayOutputStream();
+    try (var out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body)))) {
+      write(out, point.clusterId());
+      out.writeLong(point.beganMs());
+      write(out, point.topics(), topic -> write(out, topic));
+      write(out, point.groupsProblem());
+      write(
+          out,
+          new TreeMap<>(point.groups()).entrySet(),
+          group -> write(out, group.getKey(), group.getValue()));
+      write(out, point.clusterFile());
+      write(out, point.warnings(), warning -> write(out, warning));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return Frame.write(name.key(), body.size(), out -> out.put(body.toByteArray()));
+  }
+
+  private static void write(DataOutputStream out, SavedTopic topic) throws IOException {
+    write(out, topic.name());
+    out.writeLong(topic.id().getMostSignificantBits());
+    out.writeLong(topic.id().getLeastSignificantBits());
+    out.writeInt(topic.replicas());
+    write(out, topic.problem());
+    write(
+        out,
+        new TreeMap<>(topic.settings().effective()).entrySet(),
+        setting -> {
+          write(out, setting.getKey());
+          write(out, setting.getValue());
+          out.writeBoolean(topic.settings().overridden().contains(setting.getKey()));
+        });
+    out.writeLong(topic.chain().id());
+    out.writeLong(topic.chain().beganMs());
+    out.writeLong(topic.chain().lastNumber());
+    out.writeLong(topic.chain().lastId());
+    write(out, topic.partitions(), partition -> write(out, partition));
+  }
+
+  private static void write(DataOutputStream out, SavedPartition partition) throws IOException {
+    out.writeLong(partition.startOffset());
+    out.writeLong(partition.endOffset());
+    out.writeLong(partition.completeAtMs());
+    out.writeBoolean(partition.lastBatch().isPresent());
+    if (partition.lastBatch().isPresent()) {
+      BatchHeader last = partition.lastBatch().get();
+      out.writeLong(last.baseOffset());
+      out.writeLong(last.lastOffset());
+      out.writeLong(last.producerId());
+      out.writeShort(last.producerEpoch());
+      out.writeInt(last.baseSequence());
+      out.writeLong(last.crc());
+    }
+    write(
+        out,
+        partition.marks(),
+        mark -> {
+          out.writeLong(mark.number());
+          out.writeLong(mark.offset());
+        });
+  }
+
+  private static void write(
+      DataOutputStream out, String group, Map<TopicPartition, GroupView.Offset> offsets)
+      throws IOException {
+    write(out, group);
+    write(
+        out,
+        new TreeMap<>(offsets).entrySet(),
+        offset -> {
+          write(out, offset.getKey().topic());
+          out.writeInt(offset.getKey().partition());
+          out.writeLong(offset.getValue().offset());
+          write(out, offset.getValue().metadata());
+        });
+  }
+
+  private static <T> void write(DataOutputStream out, Collection<T> list, Writer<T> writer)
+      throws IOException {
+    out.writeInt(list.size());
+    for (T element : list) {
+      writer.write(element);
+    }
+  }
+
+  private static void write(DataOutputStream out, String text) throws IOException {
+    byte[] bytes = text.getBytes(UTF_8);
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  /**
+   * @throws BackupException if the point is damaged or newer
+   */
+  public static Point read(PointName name, byte[] bytes) {
+    var body = new ByteArrayInputStream(ByteBufUtil.getBytes(Frame.read(name.key(), bytes)));
+    try (var in = new DataInputStream(new BufferedInputStream(new InflaterInputStream(body)))) {
+      return new Point(
+          string(in),
+          in.readLong(),
+          list(in, () -> topic(in)),
+          string(in),
+          map(in, () -> Map.entry(string(in), offsets(in))),
+          string(in),
+          list(in, () -> string(in)));
+    } catch (IOException | IllegalArgumentException wrong) {
+      throw Frame.damaged(name.key(), "its content can't be read (" + wrong + ")");
+    }
+  }
+
+  private static SavedTopic topic(DataInputStream in) throws IOException {
+    return new SavedTopic(
+        string(in),
+        new UUID(in.readLong(), in.readLong()),
+        in.readInt(),
+        string(in),
+        settings(in),
+        new Chain(in.readLong(), in.readLong(), in.readLong(), in.readLong()),
+        list(in, () -> partition(in)));
+  }
+
+  private static SourceView.Settings settings(DataInputStream in) throws IOException {
+    var settings = new SourceView.Settings(new HashMap<>(), new HashSet<>());
+    for (int left = in.readInt(); left > 0; left--) {
+      String name = string(in);
+      settings.effective().put(name, string(in));
+      if (in.readBoolean()) {
+        settings.overridden().add(name);
+      }
+    }
+    return settings;
+  }
+
+  private static SavedPartition partition(DataInputStream in) throws IOException {
+    return new SavedPartition(
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readBoolean()
+            ? Optional.of(
+                new BatchHeader(
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readShort(),
+                    in.readInt(),
+                    in.readLong()))
+            : Optional.empty(),
+        list(in, () -> new Mark(in.readLong(), in.readLong())));
+  }
+
+  private static Map<TopicPartition, GroupView.Offset> offsets(DataInputStream in)
+      throws IOException {
+    return map(
+        in,
+        () ->
+            Map.entry(
+                new TopicPartition(string(in), in.readInt()),
+                new GroupView.Offset(in.readLong(), string(in))));
+  }
+
+  private static <K extends Comparable<K>, V> Map<K, V> map(
+      DataInputStream in, Reader<Map.Entry<K, V>> reader) throws IOException {
+    Map<K, V> map = new TreeMap<>();
+    list(in, reader).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+    return map;
+  }
+
+  private static <T> List<T> list(DataInputStream in, Reader<T> reader) throws IOException {
+    List<T> list = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      list.add(reader.read());
+    }
+    return list;
+  }
+
+  /** Names of topics and settings repeat often, and share their memory. */
+  private static String string(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException();
+    }
+    return new String(bytes, UTF_8).intern();
+  }
+}

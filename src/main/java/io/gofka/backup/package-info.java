@@ -1,0 +1,28 @@
+/**
+ * Backups in a folder or a bucket, and their restore. Apart from {@code api}, everything here runs
+ * in the command line.
+ *
+ * <ul>
+ *   <li>{@code format}: the objects of a backup, byte by byte
+ *   <li>{@code store}: reads, checks and deletes the objects
+ *   <li>{@code run}: a round, which copies new batches by the rules of mirrors and writes a point
+ *   <li>{@code restore}: plans a restore, and sends a point's batches to the leaders
+ *   <li>{@code api}: the brokers' handlers for a restore
+ * </ul>
+ *
+ * <h2>Invariants</h2>
+ *
+ * <ol>
+ *   <li>A point is written after its packs are durable. Packs never change, and only {@code forget}
+ *       changes a point. So a command may be killed at any moment, and two runs may overlap.
+ *   <li>A point expires only when a later complete point is older than {@code --keep}. A pack is
+ *       deleted only if all remaining points could be read, none needs it, and it is a day old.
+ *   <li>A complete point has every record that the cluster had from the round's start to its end.
+ *       Transactions that were committed before the round are whole, and no group is past results
+ *       that the point lacks, unless the point has a warning.
+ *   <li>A restore writes only to topics that it has created. Batches and offsets equal the
+ *       source's, except for leader epochs. Topics take clients' records only when they are whole.
+ *   <li>Aborted records never become committed. A restore aborts transactions that were open.
+ * </ol>
+ */
+package io.gofka.backup;

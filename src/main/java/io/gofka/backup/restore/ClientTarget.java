@@ -1,0 +1,270 @@
+package io.gofka.backup.restore;
+
+import io.gofka.backup.BackupException;
+import io.gofka.client.GofkaException;
+import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.TopicLayout;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.protocol.PromotionStep;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.OffsetCommitRequest;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.UpdateRestoreRequest;
+import io.gofka.protocol.message.UpdateRestoreResponse;
+import io.gofka.protocol.message.WriteRestoreRequest;
+import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
+import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
+import io.gofka.tools.admin.Tools;
+import io.smallrye.mutiny.Uni;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Restores into a cluster with Gofka's client. */
+public final class ClientTarget implements RestoreTarget {
+  /** How long a broker may wait for its followers, or for the controller. */
+  private static final int WAIT_MS = 30_000;
+
+  private final Tools tools;
+  private Map<String, TopicLayout> layouts = Map.of();
+  private boolean hasBegun;
+
+  public ClientTarget(Tools tools) {
+    this.tools = tools;
+  }
+
+  private static <T> T await(Uni<T> answer) {
+    return answer.await().indefinitely();
+  }
+
+  @Override
+  public String clusterId() {
+    return await(tools.clusterId());
+  }
+
+  @Override
+  public Map<String, UUID> topics() {
+    return await(tools.topics().listing()).topics().values().stream()
+        .collect(Collectors.toMap(TopicLayout::name, TopicLayout::id));
+  }
+
+  @Override
+  public Optional<Unfinished> find(String restore) {
+    return explainingOldNodes(() -> await(tools.mirrors().list())).stream()
+        .filter(
+            mirror ->
+                mirror.name().equals(restore)
+                    && mirror.source().startsWith(MirrorImage.RESTORED_POINT))
+        .findAny()
+        .map(
+            mirror ->
+                new Unfinished(
+                    mirror.source().substring(MirrorImage.RESTORED_POINT.length()),
+                    mirror.topics().stream()
+                        .collect(
+                            Collectors.toMap(
+                                it -> it.name(),
+                                it ->
+                                    new Created(
+                                        it.topicId(),
+                                        it.partitionCount(),
+                                        State.of(it.state()))))));
+  }
+
+  @Override
+  public boolean hasMembers(String group) {
+    try {
+      await(tools.groups().requireNoMembers(group));
+      return false;
+    } catch (GofkaException.Refused refused) {
+      if (!hasCode(refused, ErrorCode.NON_EMPTY_GROUP)) {
+        throw refused;
+      }
+      return true;
+    }
+  }
+
+  @Override
+  public void begin(String restore, String point, String backupClusterId) {
+    var request =
+        new AlterMirrorRequest()
+            .name(restore)
+            .action(MirrorAction.CREATE_RESTORE.code())
+            .source(point)
+            .sourceClusterId(backupClusterId);
+    var unused = explainingOldNodes(() -> await(tools.mirrors().alter(request)));
+    hasBegun = true;
+  }
+
+  /** Whether {@link #begin} has succeeded. */
+  public boolean hasBegun() {
+    return hasBegun;
+  }
+
+  /** Apache Kafka lacks the requests, and a controller of release 0.3.0 lacks the action. */
+  private static <T> T explainingOldNodes(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (GofkaException failure) {
+      if ((failure.getCause() instanceof ClientException cause
+              && cause.kind() == ClientException.Kind.UNSUPPORTED)
+          || failure.getMessage().contains("unknown action")) {
+        throw new BackupException(
+            BackupException.Kind.REFUSED,
+            "A restore needs a cluster of Gofka in which all nodes run a later release than 0.3.0. `gofka cluster` shows the nodes.");
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public List<String> update(UpdateRestoreRequest request) {
+    var patience = new Patience(this);
+    while (true) {
+      UpdateRestoreResponse answer = await(tools.askOnce(Call.of(request, WAIT_MS)));
+      ErrorCode error = ErrorCode.of(answer.errorCode());
+      if (error != ErrorCode.RESOURCE_NOT_FOUND && error != ErrorCode.REQUEST_TIMED_OUT) {
+        AdminCalls.check(answer.errorCode(), answer.errorMessage());
+        return answer.omitted();
+      }
+      patience.pause("The cluster answers: " + answer.errorMessage() + ".");
+    }
+  }
+
+  @Override
+  public Map<TopicIdPartition, RestoredLog> write(
+      String restore, Map<TopicIdPartition, RestoreWrite> writes) {
+    if (layouts.isEmpty()) {
+      layouts = await(tools.topics().listing()).topics();
+    }
+    Map<List<TopicIdPartition>, CompletableFuture<List<RestoredLog>>> asked = new HashMap<>();
+    writes.keySet().stream()
+        .collect(Collectors.groupingBy(this::leader))
+        .forEach(
+            (leader, some) -> {
+              var request =
+                  new WriteRestoreRequest()
+                      .name(restore)
+                      .writes(some.stream().map(writes::get).toList());
+              asked.put(some, send(leader, request).subscribeAsCompletionStage());
+            });
+    Map<TopicIdPartition, RestoredLog> logs = new HashMap<>();
+    asked.forEach(
+        (some, answer) -> {
+          List<RestoredLog> answered = await(Uni.createFrom().completionStage(answer));
+          IntStream.range(0, some.size()).forEach(i -> logs.put(some.get(i), answered.get(i)));
+        });
+    if (logs.values().stream().anyMatch(log -> log.errorCode() != ErrorCode.NONE.code())) {
+      layouts = Map.of();
+    }
+    return logs;
+  }
+
+  private int leader(TopicIdPartition partition) {
+    TopicLayout topic = layouts.get(partition.topic());
+    return topic == null || partition.partition() >= topic.partitions().size()
+        ? -1
+        : topic.partitions().get(partition.partition()).leaderId();
+  }
+
+  private Uni<List<RestoredLog>> send(int leader, WriteRestoreRequest request) {
+    if (leader < 0) {
+      return Uni.createFrom().item(failed(request, ErrorCode.LEADER_NOT_AVAILABLE));
+    }
+    return tools
+        .askBroker(leader, Call.of(request, WAIT_MS))
+        .map(
+            answer -> {
+              if (answer.errorCode() == ErrorCode.RESOURCE_NOT_FOUND.code()) {
+                return failed(request, ErrorCode.RESOURCE_NOT_FOUND); // Its metadata may be behind.
+              }
+              AdminCalls.check(answer.errorCode(), answer.errorMessage());
+              return answer.logs();
+            })
+        .onFailure(GofkaException.Unavailable.class)
+        .recoverWithItem(() -> failed(request, ErrorCode.BROKER_NOT_AVAILABLE));
+  }
+
+  private static List<RestoredLog> failed(WriteRestoreRequest request, ErrorCode error) {
+    return request.writes().stream()
+        .map(write -> new RestoredLog().errorCode(error.code()))
+        .toList();
+  }
+
+  @Override
+  public void commit(String group, Map<TopicIdPartition, GroupView.Offset> offsets) {
+    Map<String, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();
+    offsets.forEach(
+        (at, offset) ->
+            topics
+                .computeIfAbsent(
+                    at.topic(),
+                    name -> new OffsetCommitRequestTopic().topicId(at.topicId()).name(name))
+                .partitions()
+                .add(
+                    new OffsetCommitRequestPartition()
+                        .partitionIndex(at.partition())
+                        .committedOffset(offset.offset())
+                        .committedMetadata(offset.metadata())));
+    await(
+        tools
+            .groups()
+            .commitOffsets(
+                new OffsetCommitRequest().groupId(group).topics(List.copyOf(topics.values()))));
+  }
+
+  @Override
+  public List<String> waitingForPromotion(String restore, List<UUID> topicIds) {
+    return await(
+            tools
+                .mirrors()
+                .promote(
+                    PromotionStep.CONFIRM,
+                    new PromoteMirrorRequest().name(restore).topicIds(topicIds)))
+        .waiting();
+  }
+
+  @Override
+  public void remove(String restore) {
+    await(
+        tools
+            .mirrors()
+            .alter(new AlterMirrorRequest().name(restore).action(MirrorAction.REMOVE.code())));
+  }
+
+  private static boolean hasCode(GofkaException failure, ErrorCode error) {
+    return failure.code().equals(Optional.of(error.toString()));
+  }
+
+  @Override
+  public void pause(long delayMs) {
+    await(Uni.createFrom().<Long>emitter(over -> tools.vertx().setTimer(delayMs, over::complete)));
+  }
+
+  @Override
+  public long nowMs() {
+    return Clock.SYSTEM.nowMs();
+  }
+
+  @Override
+  public long timestampMs() {
+    return Clock.SYSTEM.timestampMs();
+  }
+}

@@ -1,0 +1,206 @@
+package io.gofka.backup.restore;
+
+import io.gofka.backup.BackupException;
+import io.gofka.backup.Progress;
+import io.gofka.backup.format.SavedTopic;
+import io.gofka.backup.restore.RestoreTarget.Created;
+import io.gofka.backup.restore.RestoreTarget.Unfinished;
+import io.gofka.backup.store.ChainReader;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.protocol.message.UpdateRestoreRequest;
+import io.gofka.protocol.message.UpdateRestoreRequest.RestoredSetting;
+import io.gofka.protocol.message.UpdateRestoreRequest.RestoredTopic;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Carries out a plan, with the steps that the package describes. Each step may be repeated. */
+public final class Restore {
+  /** Partitions and settings in one request; the controller does nothing else meanwhile. */
+  private static final int MAX_CHANGES = 1_000;
+
+  private final RestorePlan plan;
+  private final ChainReader chains;
+  private final RestoreTarget target;
+  private final Progress progress;
+
+  public Restore(RestorePlan plan, ChainReader chains, RestoreTarget target, Progress progress) {
+    this.plan = plan;
+    this.chains = chains;
+    this.target = target;
+    this.progress = progress;
+  }
+
+  /** Returns the settings that the cluster has not taken. */
+  public List<String> carryOut() {
+    if (plan.topics().isEmpty()) {
+      commit(target.topics());
+      return List.of();
+    }
+    if (!plan.isContinued()) {
+      target.begin(plan.restore(), plan.point().toString(), plan.backupClusterId());
+    }
+    Map<String, Created> created = create();
+    Map<UUID, RestorePlan.Topic> copying = new LinkedHashMap<>();
+    plan.topics().stream()
+        .filter(it -> created.get(it.name()).state() == State.COPYING)
+        .forEach(it -> copying.put(created.get(it.name()).id(), it));
+    new LogWriter(target, plan.restore(), progress).write(copying, chains);
+    commit(
+        copying.entrySet().stream()
+            .collect(Collectors.toMap(it -> it.getValue().name(), Map.Entry::getKey)));
+    List<String> omitted =
+        update(
+            true,
+            copying.entrySet().stream().map(it -> finished(it.getKey(), it.getValue())).toList());
+    awaitPromotion(created.values().stream().map(Created::id).toList());
+    target.remove(plan.restore());
+    return omitted;
+  }
+
+  /** A topic with many partitions gets them in steps, because the controller limits a request. */
+  private Map<String, Created> create() {
+    List<RestoredTopic> steps = List.of();
+    while (true) {
+      Map<String, Created> created = await(steps);
+      steps =
+          plan.topics().stream()
+              .flatMap(topic -> nextStep(topic, created.get(topic.name())).stream())
+              .toList();
+      if (steps.isEmpty()) {
+        return created;
+      }
+      update(false, steps);
+    }
+  }
+
+  /**
+   * @param created null if the topic is missing
+   */
+  private static Optional<RestoredTopic> nextStep(RestorePlan.Topic topic, Created created) {
+    int wanted = topic.saved().partitions().size();
+    if (created == null) {
+      return Optional.of(withoutRetention(topic).partitions(Math.min(wanted, MAX_CHANGES)));
+    }
+    var growth = new RestoredTopic().name(topic.name()).topicId(created.id()).grows(true);
+    return Optional.of(growth.partitions(Math.min(wanted, created.partitions() + MAX_CHANGES)))
+        .filter(any -> created.partitions() < wanted);
+  }
+
+  /** Waits until the restore shows with these topics. */
+  private Map<String, Created> await(List<RestoredTopic> topics) {
+    var patience = new Patience(target);
+    while (true) {
+      Optional<Unfinished> found = target.find(plan.restore());
+      if (found.filter(it -> !it.point().equals(plan.point().toString())).isPresent()) {
+        throw new BackupException(
+            BackupException.Kind.REFUSED,
+            "Another command restores the point " + found.get().point() + ".");
+      }
+      if (found.filter(it -> topics.stream().allMatch(topic -> has(it, topic))).isPresent()) {
+        return found.get().topics();
+      }
+      patience.pause("The brokers don't show the restore or its topics.");
+    }
+  }
+
+  private static boolean has(Unfinished restore, RestoredTopic topic) {
+    Created created = restore.topics().get(topic.name());
+    return created != null && created.partitions() >= topic.partitions();
+  }
+
+  private static RestoredTopic withoutRetention(RestorePlan.Topic topic) {
+    return request(topic, Map.of("retention.ms", "-1", "retention.bytes", "-1"))
+        .topicId(topic.saved().id());
+  }
+
+  private static RestoredTopic finished(UUID id, RestorePlan.Topic topic) {
+    OptionalLong longerMs = topic.longerRetentionMs();
+    return request(
+            topic,
+            longerMs.isPresent()
+                ? Map.of("retention.ms", Long.toString(longerMs.getAsLong()))
+                : Map.of())
+        .topicId(id);
+  }
+
+  private static RestoredTopic request(RestorePlan.Topic topic, Map<String, String> changed) {
+    SavedTopic saved = topic.saved();
+    var request =
+        new RestoredTopic()
+            .name(topic.name())
+            .partitions(saved.partitions().size())
+            .replicationFactor((short) saved.replicas());
+    Map<String, String> settings = new TreeMap<>(saved.settings().effective());
+    settings.putAll(changed);
+    settings.forEach(
+        (key, value) ->
+            request
+                .configs()
+                .add(
+                    new RestoredSetting()
+                        .key(key)
+                        .value(value)
+                        .overridden(saved.settings().overridden().contains(key))));
+    return request;
+  }
+
+  private List<String> update(boolean finishes, List<RestoredTopic> topics) {
+    List<String> omitted = new ArrayList<>();
+    Deque<RestoredTopic> rest = new ArrayDeque<>(topics);
+    while (!rest.isEmpty()) {
+      var request = new UpdateRestoreRequest().name(plan.restore()).finishes(finishes);
+      for (long changes = 0;
+          !rest.isEmpty() && (changes == 0 || changes + changes(rest.peek()) <= MAX_CHANGES); ) {
+        changes += changes(rest.peek());
+        request.topics().add(rest.remove());
+      }
+      omitted.addAll(target.update(request));
+    }
+    return omitted;
+  }
+
+  private static long changes(RestoredTopic topic) {
+    return (long) topic.partitions() + topic.configs().size();
+  }
+
+  private void commit(Map<String, UUID> topicIds) {
+    for (var group : plan.groups().entrySet()) {
+      Map<TopicIdPartition, GroupView.Offset> offsets = new TreeMap<>();
+      group
+          .getValue()
+          .forEach(
+              (at, offset) -> {
+                if (topicIds.containsKey(at.topic())) {
+                  offsets.put(
+                      new TopicIdPartition(topicIds.get(at.topic()), at.topic(), at.partition()),
+                      offset);
+                }
+              });
+      if (!offsets.isEmpty()) {
+        target.commit(group.getKey(), offsets);
+      }
+    }
+  }
+
+  private void awaitPromotion(List<UUID> topicIds) {
+    var patience = new Patience(target);
+    List<String> waiting = target.waitingForPromotion(plan.restore(), topicIds);
+    while (!waiting.isEmpty()) {
+      patience.pause(waiting.get(0));
+      List<String> next = target.waitingForPromotion(plan.restore(), topicIds);
+      patience = next.equals(waiting) ? patience : new Patience(target);
+      waiting = next;
+    }
+  }
+}

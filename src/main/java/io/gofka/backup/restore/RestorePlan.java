@@ -1,0 +1,36 @@
+package io.gofka.backup.restore;
+
+import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedTopic;
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.plan.GroupView;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * What a restore will do.
+ *
+ * @param restore the name of its mirror
+ * @param isContinued whether an earlier command has begun it
+ * @param topics none if only offsets are restored
+ * @param groups their offsets, with the topics' names in this cluster
+ * @param notes sentences that the user should read first
+ */
+public record RestorePlan(
+    String restore,
+    boolean isContinued,
+    PointName point,
+    String backupClusterId,
+    List<Topic> topics,
+    Map<String, Map<TopicPartition, GroupView.Offset>> groups,
+    List<String> notes) {
+
+  /**
+   * @param name in this cluster
+   * @param sizeBytes of its packs
+   * @param longerRetentionMs replaces {@code retention.ms}, which would delete the old records
+   */
+  public record Topic(
+      String name, SavedTopic saved, long sizeBytes, OptionalLong longerRetentionMs) {}
+}

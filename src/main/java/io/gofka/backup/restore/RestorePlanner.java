@@ -1,0 +1,247 @@
+package io.gofka.backup.restore;
+
+import io.gofka.backup.BackupException;
+import io.gofka.backup.BackupException.Kind;
+import io.gofka.backup.format.Point;
+import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedTopic;
+import io.gofka.backup.restore.RestoreTarget.Created;
+import io.gofka.backup.restore.RestoreTarget.Unfinished;
+import io.gofka.backup.store.Backup;
+import io.gofka.backup.store.ChainReader;
+import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.GroupView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Plans one restore. It changes nothing. */
+public final class RestorePlanner {
+  /** A retention is made longer if the point's age is more than this part of it. */
+  private static final int RETENTION_PARTS = 10;
+
+  private static final int MAX_NAMED = 5;
+
+  private final Backup backup;
+  private final ChainReader chains;
+  private final RestoreTarget target;
+  private final Selection selection;
+  private final List<String> notes = new ArrayList<>();
+
+  public RestorePlanner(
+      Backup backup, ChainReader chains, RestoreTarget target, Selection selection) {
+    this.backup = backup;
+    this.chains = chains;
+    this.target = target;
+    this.selection = selection;
+  }
+
+  /**
+   * @throws BackupException if the backup lacks something, or the cluster is in the way
+   */
+  public RestorePlan plan() {
+    PointName name = choose();
+    Point point = backup.read(name);
+    String restore = selection.restoreName(point.clusterId());
+    Optional<Unfinished> begun =
+        selection.isOnlyOffsets() ? Optional.empty() : target.find(restore);
+    if (begun.isPresent() && !begun.get().point().equals(name.toString())) {
+      name = pointOf(begun.get(), restore);
+      point = backup.read(name);
+      notes.clear();
+    }
+    Map<String, Created> created = begun.map(Unfinished::topics).orElse(Map.of());
+    Map<String, UUID> present = target.topics();
+    long ageMs = Math.max(0, target.timestampMs() - point.beganMs());
+    List<RestorePlan.Topic> topics =
+        selection.topicsOf(point).stream().map(saved -> topic(saved, ageMs)).toList();
+    if (topics.isEmpty() && !selection.isOnlyOffsets()) {
+      throw new BackupException(
+          Kind.BACKUP_NOT_FOUND, "The point " + name + " has no topic to restore.");
+    }
+    requireFree(topics.stream().filter(it -> !created.containsKey(it.name())).toList(), present);
+    var groups =
+        groups(
+            point,
+            selection.isOnlyOffsets() ? sameTopics(point, present) : unpromoted(topics, created));
+    warn(point, topics);
+    return new RestorePlan(
+        restore, begun.isPresent(), name, point.clusterId(), topics, groups, notes);
+  }
+
+  /** The last point that has all that is wanted. */
+  private PointName choose() {
+    String lack = "";
+    for (PointName name : backup.until(selection.atMs().orElse(Long.MAX_VALUE))) {
+      Optional<String> missing = selection.lackOf(backup.read(name));
+      if (missing.isEmpty()) {
+        if (!lack.isEmpty()) {
+          notes.add("Later points are passed over. " + lack);
+        }
+        return name;
+      }
+      lack = lack.isEmpty() ? "The point " + name + " doesn't suffice: " + missing.get() : lack;
+    }
+    throw new BackupException(
+        Kind.BACKUP_NOT_FOUND,
+        lack.isEmpty()
+            ? "The backup has no point of that time or before; `gofka backup list` shows the times."
+            : "No point has what you ask for. " + lack);
+  }
+
+  private PointName pointOf(Unfinished begun, String restore) {
+    Optional<PointName> name =
+        backup.names().stream().filter(it -> it.toString().equals(begun.point())).findAny();
+    if (name.isEmpty() || selection.atMs().isPresent()) {
+      throw new BackupException(
+          Kind.REFUSED,
+          "A restore of the point %s is unfinished. %s Or give it up with `gofka mirror remove %s --delete-topics`."
+              .formatted(
+                  begun.point(),
+                  name.isEmpty()
+                      ? "Name the backup that has this point."
+                      : "Leave out --at to finish it.",
+                  restore));
+    }
+    return name.get();
+  }
+
+  private RestorePlan.Topic topic(SavedTopic saved, long ageMs) {
+    Map<String, String> settings = saved.settings().effective();
+    long retentionMs = Long.parseLong(settings.getOrDefault("retention.ms", "-1"));
+    boolean expires =
+        settings.getOrDefault("cleanup.policy", "").contains("delete")
+            && retentionMs >= 0
+            && ageMs > retentionMs / RETENTION_PARTS;
+    return new RestorePlan.Topic(
+        selection.newName().orElse(saved.name()),
+        saved,
+        chains.find(saved).stream().mapToLong(pack -> pack.object().sizeBytes()).sum(),
+        expires ? OptionalLong.of(retentionMs + ageMs) : OptionalLong.empty());
+  }
+
+  private static void requireFree(List<RestorePlan.Topic> topics, Map<String, UUID> present) {
+    List<String> taken =
+        topics.stream()
+            .filter(it -> present.containsKey(it.name()))
+            .map(
+                it ->
+                    "'%s' (id %s here, %s in the backup)"
+                        .formatted(
+                            it.name(),
+                            Uuids.toBase64(present.get(it.name())),
+                            Uuids.toBase64(it.saved().id())))
+            .toList();
+    if (!taken.isEmpty()) {
+      throw new BackupException(
+          Kind.REFUSED,
+          "A restore writes only to topics that it creates, and the cluster has "
+              + named(taken)
+              + ". Delete such a topic, leave it out with --exclude, or restore it under another name with --topic and --as.");
+    }
+  }
+
+  /** Groups may have moved on in a topic that an earlier command has promoted. */
+  private static Set<String> unpromoted(
+      List<RestorePlan.Topic> topics, Map<String, Created> created) {
+    return topics.stream()
+        .map(RestorePlan.Topic::name)
+        .filter(name -> !created.containsKey(name) || created.get(name).state() == State.COPYING)
+        .collect(Collectors.toSet());
+  }
+
+  /** In another topic of the same name, the offsets mean other records. */
+  private Set<String> sameTopics(Point point, Map<String, UUID> present) {
+    Map<Boolean, List<String>> bySameness =
+        selection.groups().stream()
+            .flatMap(group -> point.groups().get(group).keySet().stream())
+            .map(TopicPartition::topic)
+            .distinct()
+            .sorted()
+            .collect(
+                Collectors.partitioningBy(
+                    name -> point.topic(name).orElseThrow().id().equals(present.get(name))));
+    String changed =
+        "These topics were deleted or created again, so the point's offsets don't fit: "
+            + named(bySameness.get(false))
+            + ".";
+    if (bySameness.get(true).isEmpty()) {
+      throw new BackupException(
+          Kind.REFUSED, changed + " Restoring a topic also restores the offsets in it.");
+    }
+    if (!bySameness.get(false).isEmpty()) {
+      notes.add(changed + " They are left out.");
+    }
+    return Set.copyOf(bySameness.get(true));
+  }
+
+  private Map<String, Map<TopicPartition, GroupView.Offset>> groups(
+      Point point, Set<String> topics) {
+    Map<String, Map<TopicPartition, GroupView.Offset>> groups = new TreeMap<>();
+    for (var group : point.groups().entrySet()) {
+      var offsets = new TreeMap<>(group.getValue());
+      offsets.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+      if (selection.hasGroups()
+          && !offsets.isEmpty()
+          && (selection.groups().isEmpty() || selection.groups().contains(group.getKey()))) {
+        groups.put(group.getKey(), offsets);
+      }
+    }
+    List<String> active = groups.keySet().stream().filter(target::hasMembers).toList();
+    if (!active.isEmpty()) {
+      throw new BackupException(
+          Kind.REFUSED,
+          "These groups have members: "
+              + named(active)
+              + ". Stop their consumers"
+              + (selection.groups().isEmpty() ? ", or add --no-groups." : "."));
+    }
+    return groups;
+  }
+
+  private void warn(Point point, List<RestorePlan.Topic> topics) {
+    notes.addAll(point.warnings());
+    for (RestorePlan.Topic topic : topics) {
+      topic
+          .longerRetentionMs()
+          .ifPresent(
+              ms ->
+                  notes.add(
+                      "'%s' gets retention.ms=%s instead of %s, so that its records don't expire at once."
+                          .formatted(
+                              topic.name(),
+                              ms,
+                              topic.saved().settings().effective().get("retention.ms"))));
+    }
+    boolean restoresSchemas = topics.stream().anyMatch(it -> it.name().equals(TopicImage.SCHEMAS));
+    if (!topics.isEmpty()
+        && !restoresSchemas
+        && point.topic(TopicImage.SCHEMAS).isPresent()
+        && !point.clusterId().equals(target.clusterId())) {
+      notes.add(
+          "_schemas is not restored. The schema ids in the records may mean other schemas in this cluster.");
+    }
+    if (!topics.isEmpty() && selection.newName().isEmpty()) {
+      notes.add(
+          "New records will reuse the offsets after the point. Restart the topics' clients afterwards, and set back offsets that programs store themselves.");
+    }
+  }
+
+  private static String named(List<String> names) {
+    return names.size() <= MAX_NAMED
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, MAX_NAMED))
+            + " and "
+            + (names.size() - MAX_NAMED)
+            + " more";
+  }
+}

@@ -1,0 +1,54 @@
+package io.gofka.backup.restore;
+
+import io.gofka.common.Clock;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.protocol.message.UpdateRestoreRequest;
+import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
+import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The cluster into which a backup is restored. Calls block. */
+public interface RestoreTarget extends Clock {
+  /** A topic that a restore has created. */
+  record Created(UUID id, int partitions, State state) {}
+
+  /**
+   * @param point its name
+   * @param topics by their names
+   */
+  record Unfinished(String point, Map<String, Created> topics) {}
+
+  String clusterId();
+
+  /** The ids of all topics, by their names. */
+  Map<String, UUID> topics();
+
+  Optional<Unfinished> find(String restore);
+
+  boolean hasMembers(String group);
+
+  void begin(String restore, String point, String backupClusterId);
+
+  /** Returns the omitted settings. */
+  List<String> update(UpdateRestoreRequest request);
+
+  /**
+   * Sends each write once, to its leader. A failure that may pass is an error code in the answer.
+   */
+  Map<TopicIdPartition, RestoredLog> write(
+      String restore, Map<TopicIdPartition, RestoreWrite> writes);
+
+  void commit(String group, Map<TopicIdPartition, GroupView.Offset> offsets);
+
+  /** Why the topics don't take clients' records yet on all brokers; empty if they do. */
+  List<String> waitingForPromotion(String restore, List<UUID> topicIds);
+
+  void remove(String restore);
+
+  void pause(long delayMs);
+}

@@ -1,0 +1,116 @@
+package io.gofka.backup.run;
+
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.Cluster;
+import io.gofka.common.Clock;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.mirror.copy.ClientSourceLogs;
+import io.gofka.mirror.copy.SourceLogs;
+import io.gofka.mirror.plan.Listing;
+import io.gofka.mirror.plan.PlannedPromotion.End;
+import io.gofka.mirror.plan.SourceReader;
+import io.gofka.mirror.plan.SourceView;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.clusterfile.ClusterFile;
+import io.gofka.tools.clusterfile.ClusterState;
+import io.gofka.tools.clusterfile.Kind;
+import io.gofka.tools.clusterfile.Ownership;
+import io.gofka.tools.clusterfile.apply.Applier;
+import io.gofka.tools.clusterfile.format.ClusterFileWriter;
+import io.gofka.tools.clusterfile.plan.Export;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads a cluster with Gofka's client. */
+public final class ClientSource implements BackupSource {
+  private static final Ownership ACCESS =
+      new Ownership(
+          Stream.of(Kind.GROUPS, Kind.USER_GROUPS, Kind.ACLS, Kind.QUOTAS)
+              .collect(Collectors.toMap(kind -> kind, kind -> List.of("*"))));
+
+  private final Tools tools;
+  private final Cluster cluster;
+  private final SourceReader reader;
+
+  /**
+   * @param selection has the patterns, and the cluster's id
+   */
+  public ClientSource(Gofka client, MirrorImage selection) {
+    this.tools = Tools.of(client);
+    this.cluster = ClientAdmin.of(client).parts().calls().cluster();
+    this.reader = new SourceReader(tools, selection);
+  }
+
+  @Override
+  public Listing<SourceView> read(List<SourceReader.Copied> earlier) {
+    return reader.read(earlier).await().indefinitely();
+  }
+
+  @Override
+  public Listing<Map<TopicPartition, End>> ends(List<TopicPartition> partitions) {
+    return reader.ends(partitions, this).await().indefinitely().offsets();
+  }
+
+  @Override
+  public Listing<String> clusterFile() {
+    try {
+      ClusterState state = new Applier(tools, Optional::empty, ClusterFile.owning(ACCESS)).state();
+      return state.gaps().isEmpty()
+          ? Listing.of(ClusterFileWriter.yaml(Export.of(state, ACCESS, Ownership.NOTHING)))
+          : Listing.failed(state.gaps().get(0).message());
+    } catch (GofkaException failure) {
+      return Listing.failed(failure.getMessage());
+    }
+  }
+
+  @Override
+  public <T> T await(Supplier<Future<T>> task) {
+    try {
+      return cluster.loop().call(task).toCompletionStage().toCompletableFuture().join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+  }
+
+  @Override
+  public SourceLogs openLogs() {
+    return new ClientSourceLogs(cluster);
+  }
+
+  @Override
+  public Future<Void> pause(long delayMs) {
+    return cluster.pause(delayMs);
+  }
+
+  @Override
+  public Future<Void> offload(Runnable work) {
+    return cluster
+        .loop()
+        .context()
+        .executeBlocking(
+            () -> {
+              work.run();
+              return null;
+            },
+            false);
+  }
+
+  @Override
+  public long nowMs() {
+    return Clock.SYSTEM.nowMs();
+  }
+
+  @Override
+  public long timestampMs() {
+    return Clock.SYSTEM.timestampMs();
+  }
+}

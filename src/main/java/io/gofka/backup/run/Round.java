@@ -1,0 +1,377 @@
+package io.gofka.backup.run;
+
+import io.gofka.backup.BackupException;
+import io.gofka.backup.BackupException.Kind;
+import io.gofka.backup.Progress;
+import io.gofka.backup.format.Point;
+import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedPartition;
+import io.gofka.backup.format.SavedTopic;
+import io.gofka.backup.format.SavedTopic.Chain;
+import io.gofka.backup.run.TopicCopy.Cleaning;
+import io.gofka.backup.store.Backup;
+import io.gofka.backup.store.Cleanup;
+import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.mirror.plan.Listing;
+import io.gofka.mirror.plan.MirroredSettings;
+import io.gofka.mirror.plan.PlannedPromotion.End;
+import io.gofka.mirror.plan.SourceReader;
+import io.gofka.mirror.plan.SourceView;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One round of a backup, which continues the newest point. It runs on the command's thread.
+ *
+ * <p>The order keeps the point consistent. Group offsets are read first, so the records that a
+ * group has read or written by then are copied. Then the round waits for the ends of open
+ * transactions. {@code _schemas} is copied last, so it has the schemas of all copied records.
+ */
+public final class Round {
+  /** A longer round writes incomplete points, from which it continues after a kill. */
+  private static final long SAVE_EVERY_MS = 120_000;
+
+  private static final long MAX_TRANSACTION_WAIT_MS = 30_000;
+  private static final long TRANSACTION_POLL_MS = 200;
+  private static final long MAX_CLOCK_LEAD_MS = 300_000;
+  private static final int MAX_WARNINGS = 100;
+
+  /**
+   * @param selection the patterns, the throttle and the cluster's id, as a mirror has them
+   * @param keepMs a compacted topic is copied again after this time, so that its old values expire
+   * @param isFull whether all records are copied again
+   */
+  public record Options(MirrorImage selection, long keepMs, boolean isFull) {}
+
+  /**
+   * @param copiedBytes of the batches that this round has copied
+   */
+  public record Result(PointName name, Point point, long copiedBytes) {}
+
+  private final Backup backup;
+  private final BackupSource source;
+  private final Options options;
+  private final RandomGenerator random;
+  private final Progress progress;
+  private final long beganMs;
+  private final List<TopicCopy> copies = new ArrayList<>();
+  private final List<SavedTopic> unreadable = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private Listing<Map<String, GroupView>> groups;
+  private String clusterFile;
+
+  /** Wall clock: when the point that the round continues was known to be the newest. */
+  private long continuedAtMs;
+
+  /**
+   * @param backup opened just now
+   */
+  public Round(
+      Backup backup,
+      BackupSource source,
+      Options options,
+      RandomGenerator random,
+      Progress progress) {
+    this.backup = backup;
+    this.source = source;
+    this.options = options;
+    this.random = random;
+    this.progress = progress;
+    this.beganMs = source.timestampMs();
+    this.continuedAtMs = beganMs;
+  }
+
+  /**
+   * @throws BackupException if no final point could be written
+   */
+  public Result run() {
+    readCluster(earlierTopics());
+    awaitTransactions();
+    Copier copier =
+        source.await(
+            () ->
+                Future.succeededFuture(
+                    new Copier(source, backup.storage(), options.selection(), random)));
+    try {
+      copy(copier, copies.stream().filter(it -> !it.name().equals(TopicImage.SCHEMAS)).toList());
+      copy(copier, copies.stream().filter(it -> it.name().equals(TopicImage.SCHEMAS)).toList());
+    } finally {
+      var unused = source.await(() -> copier.close().otherwiseEmpty());
+    }
+    return save();
+  }
+
+  private Map<String, SavedTopic> earlierTopics() {
+    for (PointName name : backup.names().descendingSet()) {
+      if (name.timestampMs() > beganMs + MAX_CLOCK_LEAD_MS) {
+        throw new BackupException(
+            Kind.REFUSED,
+            name.key()
+                + " is from the future. Correct this machine's clock, or delete that point.");
+      }
+      try {
+        Point newest = backup.read(name);
+        requireCluster(newest.clusterId());
+        return options.isFull()
+            ? Map.of()
+            : newest.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
+      } catch (BackupException unusable) {
+        if (unusable.kind() != Kind.BACKUP_DAMAGED) {
+          throw unusable;
+        }
+        if (!options.isFull()) {
+          throw new BackupException(
+              unusable.kind(), unusable.getMessage() + " Run a round with --full.");
+        }
+      }
+    }
+    return Map.of();
+  }
+
+  private void requireCluster(String id) {
+    String own = options.selection().sourceClusterId();
+    if (!id.equals(own)) {
+      throw new BackupException(
+          Kind.BACKUP_FOREIGN,
+          "This is a backup of cluster %s, and the address leads to cluster %s. Give each cluster its own folder."
+              .formatted(id, own));
+    }
+  }
+
+  private void readCluster(Map<String, SavedTopic> earlier) {
+    Listing<SourceView> answer =
+        source.read(
+            earlier.values().stream()
+                .map(it -> new SourceReader.Copied(it.name(), it.id(), it.partitions().size()))
+                .toList());
+    SourceView view =
+        answer
+            .value()
+            .orElseThrow(
+                () ->
+                    new BackupException(
+                        Kind.UNFINISHED, "The cluster can't be read: " + answer.failure()));
+    if (!view.clusterId().equals(options.selection().sourceClusterId())) {
+      throw new BackupException(
+          Kind.BACKUP_FOREIGN,
+          "The address now leads to another cluster: " + view.clusterId() + ".");
+    }
+    groups = view.groups();
+    new TreeMap<>(view.topics())
+        .forEach((name, topic) -> add(name, topic, Optional.ofNullable(earlier.get(name))));
+    if (!view.leftOut().isEmpty()) {
+      warn(
+          "Without --topics, these topics are left out: "
+              + String.join(", ", view.leftOut())
+              + ".");
+    }
+    Listing<String> file = source.clusterFile();
+    clusterFile = file.value().orElse("");
+    if (file.value().isEmpty()) {
+      warn("ACLs, quotas and groups' settings are not saved: " + file.failure());
+    }
+  }
+
+  private void add(String name, Listing<SourceView.Topic> listed, Optional<SavedTopic> earlier) {
+    var newChain = new Chain(random.nextLong(), beganMs, 0, 0);
+    String failure =
+        listed.value().map(topic -> topic.settings().failure()).orElse(listed.failure());
+    if (!failure.isEmpty()) {
+      var none =
+          new SavedTopic(
+              name,
+              Uuids.ZERO,
+              0,
+              "",
+              new SourceView.Settings(Map.of(), Set.of()),
+              newChain,
+              List.of());
+      unreadable.add(earlier.orElse(none).with("It can't be read: " + failure + "."));
+      return;
+    }
+    SourceView.Topic topic = listed.value().orElseThrow();
+    SourceView.Settings settings = restorable(topic.settings().value().orElseThrow());
+    Cleaning cleaning = Cleaning.of(settings);
+    Optional<SavedTopic> continued =
+        earlier
+            .filter(it -> topic.recreation(it.id(), it.partitions().size()).isEmpty())
+            .filter(
+                it -> !cleaning.isCompacted() || beganMs - it.chain().beganMs() < options.keepMs());
+    List<SavedPartition> partitions =
+        new ArrayList<>(continued.map(SavedTopic::partitions).orElse(List.of()));
+    while (partitions.size() < topic.partitions()) {
+      partitions.add(SavedPartition.empty(0, beganMs));
+    }
+    copies.add(
+        new TopicCopy(
+            new SavedTopic(
+                name,
+                topic.id(),
+                topic.replicas(),
+                "",
+                settings,
+                continued.map(SavedTopic::chain).orElse(newChain),
+                partitions),
+            continued.map(it -> cleaning.or(Cleaning.of(it.settings()))).orElse(cleaning),
+            source,
+            this::warn));
+  }
+
+  private static SourceView.Settings restorable(SourceView.Settings all) {
+    Map<String, String> values = new HashMap<>(all.effective());
+    values
+        .keySet()
+        .removeIf(name -> !all.overridden().contains(name) && !MirroredSettings.takesDefault(name));
+    return new SourceView.Settings(Map.copyOf(values), all.overridden());
+  }
+
+  /** A group's offsets in a transaction may be visible before the markers of its records. */
+  private void awaitTransactions() {
+    List<PartitionCopy> all = partitions().toList();
+    List<TopicPartition> names = all.stream().map(PartitionCopy::name).toList();
+    long deadlineMs = source.nowMs() + MAX_TRANSACTION_WAIT_MS;
+    Map<TopicPartition, End> first = ends(names);
+    Map<TopicPartition, End> open = new TreeMap<>(first);
+    while (true) {
+      open.entrySet()
+          .removeIf(
+              it -> it.getValue().lastStableOffset() >= first.get(it.getKey()).highWatermark());
+      if (open.isEmpty() || source.nowMs() >= deadlineMs) {
+        break;
+      }
+      var unused = source.await(() -> source.pause(TRANSACTION_POLL_MS));
+      open.putAll(source.ends(List.copyOf(open.keySet())).value().orElse(Map.of()));
+    }
+    open.forEach(
+        (name, end) ->
+            warn(
+                "A transaction in %s, from offset %s, was still open after 30 s. A restore may abort it."
+                    .formatted(name, end.lastStableOffset())));
+    // The markers lie before these high watermarks.
+    Map<TopicPartition, End> last = first.isEmpty() ? first : ends(names);
+    all.stream()
+        .filter(it -> last.containsKey(it.name()))
+        .forEach(it -> it.mustReach(last.get(it.name()).highWatermark()));
+  }
+
+  /** None after a failure: one offline partition must not keep the others from being copied. */
+  private Map<TopicPartition, End> ends(List<TopicPartition> names) {
+    Listing<Map<TopicPartition, End>> ends =
+        names.isEmpty() ? Listing.of(Map.of()) : source.ends(names);
+    if (ends.value().isEmpty()) {
+      warn(
+          "The latest transactions may be partial, because the partitions' ends can't be read: "
+              + ends.failure());
+    }
+    return ends.value().orElse(Map.of());
+  }
+
+  private void copy(Copier copier, List<TopicCopy> topics) {
+    while (!topics.stream().allMatch(TopicCopy::hasEnded)) {
+      var unused =
+          source.await(() -> copier.copy(topics, source.nowMs() + SAVE_EVERY_MS, this::report));
+      if (!topics.stream().allMatch(TopicCopy::hasEnded)) {
+        save();
+      }
+    }
+  }
+
+  private void report() {
+    long copied = sum(PartitionCopy::copiedOffsets);
+    progress.onProgress(
+        sum(PartitionCopy::copiedBytes), copied, copied + sum(PartitionCopy::missingOffsets));
+  }
+
+  private Result save() {
+    long timestampMs = source.timestampMs();
+    if (timestampMs - continuedAtMs > Cleanup.MIN_KEEP_MS / 2) {
+      throw new BackupException(
+          Kind.UNFINISHED,
+          "The round stood still for so long that another run may have deleted its packs. Run it again.");
+    }
+    List<SavedTopic> topics =
+        Stream.concat(copies.stream().map(TopicCopy::saved), unreadable.stream())
+            .sorted(Comparator.comparing(SavedTopic::name))
+            .toList();
+    var point =
+        new Point(
+            options.selection().sourceClusterId(),
+            beganMs,
+            topics,
+            groupsProblem(),
+            offsets(topics),
+            clusterFile,
+            List.copyOf(warnings));
+    long afterNewestMs = backup.names().isEmpty() ? 0 : backup.names().last().timestampMs() + 1;
+    var name =
+        new PointName(
+            Math.max(timestampMs, afterNewestMs), random.nextLong(), point.problems().isEmpty());
+    backup.write(name, point);
+    continuedAtMs = timestampMs;
+    return new Result(name, point, sum(PartitionCopy::copiedBytes));
+  }
+
+  private String groupsProblem() {
+    return new TreeMap<>(groups.value().orElse(Map.of()))
+        .entrySet().stream()
+            .filter(group -> !group.getValue().failure().isEmpty())
+            .map(
+                group ->
+                    "group '" + group.getKey() + "' can't be read: " + group.getValue().failure())
+            .findFirst()
+            .orElse(groups.failure());
+  }
+
+  /** Capped at the partitions' ends: a group beyond the end would skip new records. */
+  private Map<String, Map<TopicPartition, GroupView.Offset>> offsets(List<SavedTopic> topics) {
+    Map<String, List<SavedPartition>> byTopic =
+        topics.stream().collect(Collectors.toMap(SavedTopic::name, SavedTopic::partitions));
+    Map<String, Map<TopicPartition, GroupView.Offset>> saved = new TreeMap<>();
+    for (var group : groups.value().orElse(Map.of()).entrySet()) {
+      group
+          .getValue()
+          .offsets()
+          .forEach(
+              (at, offset) -> {
+                List<SavedPartition> partitions = byTopic.getOrDefault(at.topic(), List.of());
+                if (at.partition() < partitions.size()) {
+                  long capped =
+                      Math.min(offset.offset(), partitions.get(at.partition()).endOffset());
+                  saved
+                      .computeIfAbsent(group.getKey(), name -> new TreeMap<>())
+                      .put(at, new GroupView.Offset(capped, offset.metadata()));
+                }
+              });
+    }
+    return saved;
+  }
+
+  private void warn(String sentences) {
+    if (warnings.size() <= MAX_WARNINGS) {
+      warnings.add(warnings.size() < MAX_WARNINGS ? sentences : "Further warnings are left out.");
+    }
+  }
+
+  private Stream<PartitionCopy> partitions() {
+    return copies.stream().flatMap(topic -> topic.partitions().stream());
+  }
+
+  private long sum(ToLongFunction<PartitionCopy> figure) {
+    return partitions().mapToLong(figure).sum();
+  }
+}

@@ -1,0 +1,225 @@
+package io.gofka.cli.backup;
+
+import io.gofka.backup.BackupException;
+import io.gofka.backup.format.SavedTopic;
+import io.gofka.backup.restore.ClientTarget;
+import io.gofka.backup.restore.Restore;
+import io.gofka.backup.restore.RestorePlan;
+import io.gofka.backup.restore.RestorePlanner;
+import io.gofka.backup.restore.Selection;
+import io.gofka.backup.store.Backup;
+import io.gofka.backup.store.ChainReader;
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.PlanOptions;
+import io.gofka.cli.text.Bytes;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.TextTable;
+import io.gofka.client.value.TopicNames;
+import io.gofka.common.Counts;
+import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.Tools;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code gofka backup restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Create the topics of a backup with the same offsets, and set the groups' offsets, after asking.",
+      "It never writes to an existing topic. If it is interrupted, run it again."
+    },
+    abbreviateSynopsis = true)
+final class RestoreBackup implements Callable<Integer> {
+  @Mixin private ClientConnection connection;
+  @Mixin private PlanOptions options;
+  @Mixin private Location location;
+
+  @Option(names = "--at", paramLabel = "TIME", description = BackupTimes.AT)
+  private String at;
+
+  @Option(
+      names = "--topic",
+      paramLabel = "TOPIC",
+      description = "Restore only this topic, and the groups' offsets in it. May be repeated.")
+  private List<String> topics = List.of();
+
+  @Option(
+      names = "--as",
+      paramLabel = "NAME",
+      description = "Give the topic this name, and restore no group offsets.")
+  private String newName;
+
+  @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
+  private String exclude = "";
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description =
+          "Restore only this group's offsets; without --topic, in the existing topics. May be repeated.")
+  private List<String> groups = List.of();
+
+  @Option(names = "--no-groups", description = "Restore no group offsets.")
+  private boolean withoutGroups;
+
+  @Override
+  public Integer call() {
+    RunBackup.checkPattern(connection, "--exclude", exclude);
+    Optional.ofNullable(newName).ifPresent(name -> connection.check(() -> TopicNames.check(name)));
+    Selection selection =
+        connection.checked(
+            () ->
+                new Selection(
+                    new TreeSet<>(topics),
+                    exclude,
+                    Optional.ofNullable(newName),
+                    new TreeSet<>(groups),
+                    withoutGroups,
+                    BackupTimes.at(connection, at)));
+    return location.read(
+        connection,
+        backup ->
+            connection.administer(
+                tools -> Location.reporting(connection, () -> restore(tools, backup, selection))));
+  }
+
+  private int restore(Tools tools, Backup backup, Selection selection) {
+    tools.connect().await().indefinitely();
+    ChainReader chains = Location.reader(backup);
+    var target = new ClientTarget(tools);
+    RestorePlan plan = new RestorePlanner(backup, chains, target, selection).plan();
+    if (!options.confirms(connection, out -> print(plan, out))) {
+      connection.print(PlanOptions.UNCHANGED, json(plan).put("restored", false));
+      return 0;
+    }
+    List<String> omitted;
+    try {
+      omitted =
+          new Restore(plan, chains, target, new ProgressLines(connection, "Restored")).carryOut();
+    } catch (RuntimeException failure) {
+      return connection.fail(unfinished(plan, failure, target.hasBegun()));
+    }
+    if (!omitted.isEmpty()) {
+      connection.noteProblem();
+    }
+    String done =
+        "Restored %s and the offsets of %s."
+            .formatted(
+                Counts.of(plan.topics().size(), "topic"), Counts.of(plan.groups().size(), "group"));
+    connection.print(
+        omitted.isEmpty()
+            ? done
+            : done
+                + " This cluster doesn't take these settings: "
+                + Printable.of(String.join(", ", omitted)),
+        json(plan).put("restored", true).put("omittedSettings", omitted));
+    return 0;
+  }
+
+  private CommandError unfinished(RestorePlan plan, RuntimeException failure, boolean hasBegun) {
+    CommandError error =
+        failure instanceof BackupException own
+            ? new CommandError(own.kind().name(), Printable.of(own.getMessage()))
+            : connection.error(failure);
+    if (!hasBegun && !plan.isContinued()) {
+      return error;
+    }
+    return new CommandError(
+        error.code(),
+        "%s%s The restore is unfinished: repeat the command, or give it up with `gofka mirror remove %s --delete-topics`."
+            .formatted(error.message(), error.message().endsWith(".") ? "" : ".", plan.restore()));
+  }
+
+  private static void print(RestorePlan plan, PrintWriter out) {
+    out.println(
+        Printable.of(
+            "%s the point of %s, %s ago, of cluster %s."
+                .formatted(
+                    plan.isContinued() ? "Continue to restore" : "Restore",
+                    BackupTimes.time(plan.point()),
+                    BackupTimes.age(plan.point().timestampMs()),
+                    plan.backupClusterId())));
+    if (!plan.topics().isEmpty()) {
+      var table =
+          new TextTable("CREATE TOPIC", "PARTITIONS", "OFFSETS", "SIZE")
+              .numbers("PARTITIONS", "OFFSETS", "SIZE");
+      for (RestorePlan.Topic topic : plan.topics()) {
+        SavedTopic saved = topic.saved();
+        table.add(
+            topic.name() + (topic.name().equals(saved.name()) ? "" : " (was " + saved.name() + ")"),
+            Counts.text(saved.partitions().size()),
+            Counts.text(saved.offsetCount()),
+            Bytes.text(topic.sizeBytes()));
+      }
+      out.println();
+      table.print(out);
+    }
+    if (!plan.groups().isEmpty()) {
+      var table =
+          new TextTable("SET OFFSETS OF GROUP", "PARTITIONS", "TOPICS").numbers("PARTITIONS");
+      plan.groups()
+          .forEach(
+              (group, offsets) ->
+                  table.add(
+                      Printable.of(group),
+                      Counts.text(offsets.size()),
+                      offsets.keySet().stream()
+                          .map(TopicPartition::topic)
+                          .distinct()
+                          .collect(Collectors.joining(", "))));
+      out.println();
+      table.print(out);
+    }
+    out.println();
+    plan.notes().forEach(note -> out.println(Printable.of(note)));
+  }
+
+  private static JsonObject json(RestorePlan plan) {
+    var topics =
+        plan.topics().stream()
+            .map(
+                it ->
+                    JsonObject.of(
+                        "name",
+                        it.name(),
+                        "from",
+                        it.saved().name(),
+                        "partitions",
+                        it.saved().partitions().size(),
+                        "offsets",
+                        it.saved().offsetCount(),
+                        "bytes",
+                        it.sizeBytes()));
+    var offsets =
+        plan.groups().entrySet().stream()
+            .flatMap(
+                group ->
+                    group.getValue().entrySet().stream()
+                        .map(
+                            it ->
+                                JsonObject.of(
+                                    "group",
+                                    group.getKey(),
+                                    "topic",
+                                    it.getKey().topic(),
+                                    "partition",
+                                    it.getKey().partition(),
+                                    "offset",
+                                    it.getValue().offset())));
+    return BackupTimes.json(plan.point())
+        .put("clusterId", plan.backupClusterId())
+        .put("continued", plan.isContinued())
+        .put("topics", topics.toList())
+        .put("offsets", offsets.toList())
+        .put("notes", plan.notes());
+  }
+}

@@ -1,0 +1,286 @@
+package io.gofka.backup;
+
+import static io.gofka.backup.BackupFixture.DAY_MS;
+import static io.gofka.backup.BackupFixture.HOUR_MS;
+import static io.gofka.backup.restore.Selection.EVERYTHING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.backup.BackupException.Kind;
+import io.gofka.backup.format.Point;
+import io.gofka.backup.format.PointName;
+import io.gofka.backup.restore.Selection;
+import io.gofka.backup.run.Round;
+import io.gofka.backup.store.Backup;
+import io.gofka.backup.store.Cleanup;
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.copy.SimulatedSource;
+import io.gofka.mirror.plan.GroupView;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** An operator's mistakes, and damage, without other faults. */
+class BackupTest {
+  private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
+
+  private final BackupFixture fixture = new BackupFixture(1);
+  private final SimulatedCluster cluster = fixture.cluster;
+  private final SimulatedSource plain = cluster.log(PLAIN);
+
+  @CanIgnoreReturnValue
+  private Round.Result roundWithNewRecords() {
+    plain.produce(false);
+    plain.endTransactions();
+    cluster.offsets.put(PLAIN, new GroupView.Offset(plain.logEndOffset(), ""));
+    cluster.pass(HOUR_MS);
+    return fixture.round();
+  }
+
+  private List<String> packs() {
+    return fixture.bucket.keys().stream().filter(key -> key.endsWith(".pack")).toList();
+  }
+
+  private static Selection topic(String name) {
+    return new Selection(Set.of(name), "", Optional.empty(), Set.of(), false, OptionalLong.empty());
+  }
+
+  private static void assertRefused(Kind kind, String text, Executable command) {
+    BackupException refused = assertThrows(BackupException.class, command);
+    assertEquals(kind, refused.kind(), refused.getMessage());
+    assertTrue(refused.getMessage().contains(text), refused.getMessage());
+  }
+
+  @Test
+  void roundWritesOnePackForAllPartitionsOfATopicAndNoneForAQuietTopic() {
+    IntStream.range(0, 300).forEach(i -> cluster.addPartition("plain"));
+    cluster.topics.get("plain").forEach(log -> log.produce(false));
+    assertTrue(fixture.round().name().isComplete());
+    assertEquals(1, packs().size());
+  }
+
+  @Test
+  void topicWithMorePartitionsThanOneRequestMayCreateIsRestored() {
+    IntStream.range(0, 10_000).forEach(i -> cluster.addPartition("plain"));
+    SimulatedSource last = cluster.log(new TopicPartition("plain", 10_001));
+    last.produce(false);
+    last.endTransactions();
+    var unused = fixture.round();
+    SimulatedTarget target = fixture.target();
+    fixture.restore(target, EVERYTHING);
+    assertEquals(last.logEndOffset(), target.topics.get("plain").logs.get(10_001).end);
+  }
+
+  @Test
+  void roundWaitsForAnOpenTransactionAndWarnsIfItStaysOpen() {
+    while (plain.lastStableOffset() == plain.logEndOffset()) {
+      plain.produce(true);
+    }
+    assertTrue(fixture.round().point().warnings().get(0).startsWith("A transaction in plain-0"));
+
+    var unused = cluster.pause(5_000).onSuccess(later -> plain.endTransactions());
+    Point point = fixture.round().point();
+    assertEquals(List.of(), point.warnings());
+    assertEquals(
+        plain.lastStableOffset(),
+        point.topic("plain").orElseThrow().partitions().get(0).endOffset());
+  }
+
+  @Test
+  void unreadableTopicMakesPointsIncompleteAndKeepsItsRecords() {
+    PointName good = roundWithNewRecords().name();
+    cluster.forbidden.add("plain");
+    for (int day = 0; day < 10; day++) {
+      cluster.pass(DAY_MS);
+      assertEquals(
+          List.of("Topic 'plain' is incomplete. It can't be read: forbidden."),
+          fixture.round().point().problems());
+      assertEquals(0, fixture.expire().points());
+    }
+    assertEquals(good, fixture.plan(fixture.target(), EVERYTHING).point());
+    assertEquals(
+        new Backup(fixture.storage).names().last(),
+        fixture.plan(fixture.target(), topic("table")).point());
+    cluster.forbidden.clear();
+    assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  @Test
+  void packsOfDeletedRecordsExpireThoughTheTopicLivesOn() {
+    Deque<Long> ends = new ArrayDeque<>();
+    for (int hour = 0; hour < 30 * 24; hour++) {
+      roundWithNewRecords();
+      ends.add(plain.logEndOffset());
+      if (ends.size() > 48) {
+        plain.deleteBefore(ends.remove());
+      }
+      var unused = fixture.expire();
+    }
+    // Two days of retention, three days of points, and the slack of both.
+    assertTrue(packs().size() < 7 * 24, packs().size() + " packs");
+    fixture.restore(
+        fixture.target(), BackupFixture.at(new Backup(fixture.storage).names().first()));
+  }
+
+  @Test
+  void unreadablePointStopsTheExpiryBeforeAnyDeletion() {
+    roundWithNewRecords();
+    roundWithNewRecords();
+    cluster.pass(30 * DAY_MS);
+    fixture.bucket.put(roundWithNewRecords().name().key(), new byte[40]);
+    List<String> before = fixture.bucket.keys();
+    assertRefused(Kind.BACKUP_DAMAGED, ".point is damaged", fixture::expire);
+    assertEquals(before, fixture.bucket.keys());
+    assertRefused(Kind.BACKUP_DAMAGED, "--full", fixture::round);
+    assertTrue(
+        fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true).copiedBytes() > 0);
+  }
+
+  @Test
+  void everyFlippedByteIsRefusedAsDamageAndNothingIsPromoted() {
+    roundWithNewRecords();
+    for (String key : fixture.bucket.keys()) {
+      byte[] good = fixture.bucket.bytes(key);
+      for (int at = 0; at < good.length; at++) {
+        byte[] bad = good.clone();
+        bad[at] ^= 1;
+        fixture.bucket.put(key, bad);
+        SimulatedTarget target = fixture.target();
+        assertRefused(Kind.BACKUP_DAMAGED, key, () -> fixture.restore(target, EVERYTHING));
+        target.topics.values().forEach(topic -> assertEquals("COPYING", topic.state.name()));
+      }
+      fixture.bucket.put(key, good);
+    }
+  }
+
+  @Test
+  void missingPackIsRefusedBeforeAnyChangeAndAnExchangedPackWhenItIsRead() {
+    roundWithNewRecords();
+    roundWithNewRecords();
+    List<String> packs = packs();
+    fixture.bucket.put(packs.get(0), fixture.bucket.bytes(packs.get(1)));
+    assertRefused(
+        Kind.BACKUP_DAMAGED, "another name", () -> fixture.restore(fixture.target(), EVERYTHING));
+    fixture.bucket.delete(packs.get(0));
+    assertRefused(
+        Kind.BACKUP_DAMAGED, ".pack is missing", () -> fixture.plan(fixture.target(), EVERYTHING));
+  }
+
+  @Test
+  void newerFormatIsRefusedAlsoByAFullRound() {
+    String key = roundWithNewRecords().name().key();
+    ByteBuffer bytes = ByteBuffer.wrap(fixture.bucket.bytes(key)).putShort(8, (short) 2);
+    var crc = new CRC32C();
+    crc.update(bytes.array(), 0, bytes.limit() - 4);
+    fixture.bucket.put(key, bytes.putInt(bytes.limit() - 4, (int) crc.getValue()).array());
+    assertRefused(
+        Kind.BACKUP_NEWER, "format version 2", () -> fixture.plan(fixture.target(), EVERYTHING));
+    assertRefused(
+        Kind.BACKUP_NEWER,
+        "format version 2",
+        () -> fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true));
+  }
+
+  @Test
+  void anotherClustersBackupIsNotContinued() {
+    roundWithNewRecords();
+    assertRefused(
+        Kind.BACKUP_FOREIGN,
+        "backup of cluster simulated",
+        () -> fixture.round(new Backup(fixture.storage), "other", true));
+  }
+
+  @Test
+  void existingTopicAndActiveGroupAreRefusedAndAnotherNameAvoidsBoth() {
+    roundWithNewRecords();
+    SimulatedTarget target = fixture.target();
+    target.groupsWithMembers.add(SimulatedCluster.GROUP);
+    assertRefused(Kind.REFUSED, "have members: billing", () -> fixture.plan(target, EVERYTHING));
+    target.topics.put("plain", new SimulatedTarget.Topic(new UUID(7, 7), 2));
+    assertRefused(Kind.REFUSED, "the cluster has 'plain'", () -> fixture.plan(target, EVERYTHING));
+
+    fixture.restore(
+        target,
+        new Selection(
+            Set.of("plain"), "", Optional.of("old"), Set.of(), false, OptionalLong.empty()));
+    assertEquals(plain.logEndOffset(), target.topics.get("old").logs.get(0).end);
+    assertEquals(Map.of(), target.groups);
+  }
+
+  @Test
+  void offsetsAloneAreRestoredOnlyInTheSameTopic() {
+    roundWithNewRecords();
+    var offsets =
+        new Selection(
+            Set.of(),
+            "",
+            Optional.empty(),
+            Set.of(SimulatedCluster.GROUP),
+            false,
+            OptionalLong.empty());
+    SimulatedTarget target = fixture.target();
+    target.topics.put("plain", new SimulatedTarget.Topic(new UUID(7, 7), 2));
+    assertRefused(Kind.REFUSED, "created again", () -> fixture.plan(target, offsets));
+    target.topics.put("plain", new SimulatedTarget.Topic(plain.leader().topicId(), 2));
+    fixture.restore(target, offsets);
+    assertEquals(Map.of(SimulatedCluster.GROUP, cluster.offsets), target.groups);
+  }
+
+  @Test
+  void repeatedRestoreKeepsItsPoint() {
+    PointName first = roundWithNewRecords().name();
+    SimulatedTarget target = fixture.target();
+    target.killedAtWrite = 2;
+    assertThrows(SimulatedCluster.Killed.class, () -> fixture.restore(target, EVERYTHING));
+    PointName second = roundWithNewRecords().name();
+    assertEquals(first, fixture.plan(target, EVERYTHING).point());
+    assertRefused(
+        Kind.REFUSED, "Leave out --at", () -> fixture.plan(target, BackupFixture.at(second)));
+  }
+
+  @Test
+  void oldPointGetsALongerRetention() {
+    roundWithNewRecords();
+    for (long ageMs : List.of(HOUR_MS, 30 * DAY_MS)) {
+      var backup = new Backup(fixture.storage);
+      var target =
+          new SimulatedTarget(fixture.random, backup.read(backup.names().last()).beganMs() + ageMs);
+      fixture.restore(target, EVERYTHING);
+      assertEquals(
+          "" + (ageMs == HOUR_MS ? 7 : 37) * DAY_MS,
+          target.topics.get("plain").settings.get("retention.ms"));
+    }
+  }
+
+  @Test
+  void deletedTopicComesFromItsLastPointUntilItIsForgotten() {
+    PointName last = roundWithNewRecords().name();
+    assertRefused(
+        Kind.REFUSED,
+        "newest point has",
+        () -> new Cleanup(new Backup(fixture.storage)).planToForget("plain"));
+    cluster.topics.remove("plain");
+    var unused = fixture.round();
+    assertEquals(last, fixture.plan(fixture.target(), topic("plain")).point());
+
+    new Cleanup(new Backup(fixture.storage)).forget("plain");
+    assertEquals(List.of(), packs());
+    assertRefused(
+        Kind.BACKUP_NOT_FOUND,
+        "no topic 'plain'",
+        () -> fixture.plan(fixture.target(), topic("plain")));
+    fixture.restore(fixture.target(), BackupFixture.at(last));
+  }
+}

@@ -78,6 +78,9 @@ final class BucketCluster {
    */
   private final Set<String> ownManifests = new HashSet<>();
 
+  /** By folder, also of deleted topics: the start offset of the last manifest. */
+  private final Map<String, Long> startOffsets = new HashMap<>();
+
   private final Map<UUID, ModelLog> logs = new HashMap<>();
   private final Map<UUID, Long> createdMs = new HashMap<>();
   private final World world;
@@ -110,6 +113,7 @@ final class BucketCluster {
     BucketCluster copy = new BucketCluster(bucket, image);
     copy.byFolder.putAll(byFolder);
     copy.logs.putAll(logs);
+    copy.startOffsets.putAll(startOffsets);
     copy.createdMs.putAll(createdMs);
     copy.ownManifests.addAll(ownManifests);
     copy.localRecords = localRecords;
@@ -332,6 +336,7 @@ final class BucketCluster {
             .lastEpoch(lastEpoch)
             .borrowedFolders(isAllOwn ? List.of() : null));
     byFolder.put(folder(topic.name()), content);
+    startOffsets.put(folder(topic.name()), startOffset);
   }
 
   private Piece put(ObjectKey key, ModelLog.Batch batch, Optional<Piece> previous) {
@@ -408,6 +413,18 @@ final class BucketCluster {
 
   boolean isOwn(TierPointer pointer) {
     return !pointer.hasManifest() || ownManifests.contains(pointer.manifest());
+  }
+
+  /** Whether a manifest has deleted records that this earlier metadata doesn't know as deleted. */
+  boolean hasDeletedSince(ClusterImage earlier) {
+    Map<String, Long> known = new HashMap<>();
+    earlier
+        .tiers()
+        .topics()
+        .values()
+        .forEach(it -> known.put(it.folder(), it.pointer(0).startOffset()));
+    return startOffsets.entrySet().stream()
+        .anyMatch(it -> it.getValue() > known.getOrDefault(it.getKey(), 0L));
   }
 
   boolean isRunning() {

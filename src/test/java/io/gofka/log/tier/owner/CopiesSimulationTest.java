@@ -8,7 +8,6 @@ import io.gofka.common.ApiException;
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.recovery.RecoveryException;
@@ -213,8 +212,9 @@ public class CopiesSimulationTest {
         plan = recovery.plan();
       } catch (RecoveryException question) {
         world.trace(question.getMessage());
+        // No log shows the deletion of records that were only in the bucket.
         boolean mayBeRestart =
-            (!recovery.keepsLogs() || hasDeletedSinceTheExport(recovery))
+            (!recovery.keepsLogs() || recovery.cluster().hasDeletedSince(recovery.export()))
                 && question.getMessage().contains("from a later start");
         assertTrue(mayBeRestart || mayHaveOthersUploads(recovery.cluster()), question::getMessage);
         recover(recovery.answering(question));
@@ -227,21 +227,6 @@ public class CopiesSimulationTest {
       } else {
         recovery.judgeAndCarryOut(plan);
       }
-    }
-
-    /** No log shows the deletion of records that were only in the bucket. */
-    private boolean hasDeletedSinceTheExport(ModelRecovery recovery) {
-      BucketCluster cluster = recovery.cluster();
-      return cluster.image.topicsByName().values().stream()
-          .anyMatch(
-              topic ->
-                  cluster.pointer(topic).startOffset()
-                      > recovery
-                          .export()
-                          .tiers()
-                          .pointer(topic.partition(0))
-                          .orElse(TierPointer.EMPTY)
-                          .startOffset());
     }
 
     /** A restored topic's folder has the uploads of the topic that was deleted. */

@@ -72,6 +72,8 @@
  *       <td>empty; the log has gone on without the segments before that offset</td></tr>
  *   <tr><td>{@code unreported-cut}</td>
  *       <td>empty; recovery has cut off damage, and the start has not reported the loss yet</td></tr>
+ *   <tr><td>{@code give-up}</td>
+ *       <td>empty, from an operator; a log that waits for a good copy may go on without it</td></tr>
  *   <tr><td>{@code *.damaged}</td>
  *       <td>segments and tails that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
  * </table>
@@ -102,13 +104,13 @@
  * io.gofka.log.partition.LogClosing}.
  *
  * <p>Data that was durable according to the indexes, producer snapshots, leader epochs or the
- * synced offset is never truncated. When it is missing, or too damaged for a {@link
- * io.gofka.log.segment.TailScan}, the partition goes offline with a {@link
- * io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code ShardSetAside}
- * renames their folder once another replica leads. A partition's only replica may go on without its
- * oldest segments ({@link io.gofka.log.partition.MissingStart}). The stamp reveals when a small
- * file belongs to another partition or segment. Indexes, snapshots and epochs can be rebuilt from
- * the segments.
+ * synced offset is never truncated. See {@code shard.opening} for damage that a {@link
+ * io.gofka.log.segment.TailScan} can't pass. When such data is missing, the partition goes offline
+ * with a {@link io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code
+ * ShardSetAside} renames their folder once another replica leads. A partition's only replica may go
+ * on without its oldest segments ({@link io.gofka.log.partition.MissingStart}). The stamp reveals
+ * when a small file belongs to another partition or segment. Indexes, snapshots and epochs can be
+ * rebuilt from the segments.
  *
  * <h2>How compaction and repairs replace segments</h2>
  *

@@ -28,6 +28,7 @@ final class LogRules {
     "io.gofka.log.shard.leader",
     "io.gofka.log.shard.append",
     "io.gofka.log.shard.cleaning",
+    "io.gofka.log.shard.opening",
     "io.gofka.log.shard.damage",
     "io.gofka.log.shard.directory",
     "io.gofka.log.shard.replication",

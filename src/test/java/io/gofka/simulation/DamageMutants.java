@@ -19,9 +19,9 @@ final class DamageMutants {
             " || hash != hashAt(known, part.to())",
             ""),
         new Mutant(
-            "a follower waits for ever for an unreadable sector",
-            "log/shard/work/ShardFailures.java",
-            "&& !partition.leads()",
-            "&& partition.hasSingleReplica()"));
+            "a patch is written where the intact batches go on",
+            "log/shard/opening/UnopenedPatch.java",
+            "file.overwrite(lacking, position - lacking.readableBytes());",
+            "file.overwrite(lacking, position);"));
   }
 }

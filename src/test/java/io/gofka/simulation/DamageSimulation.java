@@ -54,7 +54,7 @@ final class DamageSimulation {
         isCompacted
             ? new Cluster(world, mix, CompactionWorkload::new)
             : new Cluster(world, mix, SmallSegments::new);
-    var rot = new RottingDisks((ReplicationWorkload) cluster.workload());
+    var rot = new RottingDisks((ReplicationWorkload) cluster.workload(), isCompacted);
     Optional<Violation> violation = Optional.empty();
     boolean isStuck = false;
     try {
@@ -93,7 +93,7 @@ final class DamageSimulation {
     long untilMicros = world.nowMicros() + REPAIR_MICROS;
     while (!rot.awaitRepairs(ATTEMPT_MICROS)) {
       if (world.nowMicros() > untilMicros) {
-        throw new Violation("all damage is repaired", rot.damage().toString());
+        throw new Violation("all damage is repaired", rot.damage() + " " + rot.unscrubbed());
       }
       if (isCompacted && rot.noReplicaCanBeCopiedAgain()) {
         isStuck = true;

@@ -403,7 +403,7 @@ class ReplicationWorkload extends MetadataWorkload {
     }
   }
 
-  private void crashAll() {
+  final void crashAll() {
     brokers().forEach(this::crash);
   }
 
@@ -464,7 +464,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Rot that can cost a starting broker a log counts as a loss of writes. */
   private void beforeStart(SimulatedBroker broker, RottingDisks disks) {
     disks.maybeRotTail(broker);
-    disks.spareUnindexedEpochs(broker);
+    disks.sparePlausibleEpochs(broker);
     if (!mayLoseWrites(broker)) {
       disks.spareLogsOf(broker);
     } else if (disks.endangersLogsOf(broker)) {

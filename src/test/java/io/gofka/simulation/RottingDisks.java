@@ -3,7 +3,10 @@ package io.gofka.simulation;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage;
+import io.gofka.log.message.LogShards;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.report.LastRun;
+import io.gofka.log.report.RunFile;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.ColdBatch;
@@ -29,8 +32,11 @@ import java.util.stream.Stream;
  * brokers scrub now and then. The invariants keep seeing the bytes as they were written.
  *
  * <p>Batches rot once they have left the page cache; indexes, snapshots and leader epochs rot at
- * any time. Each batch stays intact on a replica that can be elected. A start can lose a log to rot
- * that no index or snapshot covers, so such rot vanishes if the starting broker has a last copy.
+ * any time. Sometimes all brokers are killed, and each tail loses a sector. Each batch stays intact
+ * on a replica that can be elected.
+ *
+ * <p>A start can lose a log to rot that no patch is certain to repair: after a power failure, in
+ * uncommitted batches, or in a compacted log. Such rot vanishes if the broker has a last copy.
  */
 final class RottingDisks {
   /** Behind this byte of a batch, a flipped bit costs only that batch. */
@@ -39,14 +45,18 @@ final class RottingDisks {
   private static final List<String> DERIVED_FILES =
       List.of(LogFiles.INDEX, LogFiles.PRODUCERS, LogFiles.LEADER_EPOCHS);
 
-  /** A rotten byte, and the offsets that it may cost; none outside a segment. */
+  private static final int SECTOR_BYTES = 512;
+
+  /** Rotten bytes, and the offsets that they may cost; none outside a segment. */
   private record Rotten(
       SimulatedBroker broker,
       TopicIdPartition partition,
       String path,
       int position,
+      int length,
       long startOffset,
-      long endOffset) {
+      long endOffset,
+      boolean isCommitted) {
     boolean isInSegment() {
       return path.endsWith(LogFiles.SEGMENT);
     }
@@ -62,9 +72,11 @@ final class RottingDisks {
   private final World world;
   private final List<Rotten> rotten = new ArrayList<>();
   private final Map<TopicIdPartition, List<Integer>> replicas = new HashMap<>();
+  private final boolean isCompacted;
   private int strikes;
 
-  RottingDisks(ReplicationWorkload workload) {
+  RottingDisks(ReplicationWorkload workload, boolean isCompacted) {
+    this.isCompacted = isCompacted;
     this.workload = workload;
     this.world = workload.cluster().world();
   }
@@ -109,6 +121,10 @@ final class RottingDisks {
       rotDerivedFile(broker, partition);
       return;
     }
+    if (world.chance(0.01)) {
+      killAllAndRotTails(partition);
+      return;
+    }
     // No other replica may have an uncommitted batch, which an election would commit.
     long endOffset =
         stateOf(partition).hadAllRecords(workload.idOf(broker))
@@ -119,7 +135,50 @@ final class RottingDisks {
             .filter(batch -> batch.nextBatch() <= endOffset)
             .toList();
     if (!cold.isEmpty()) {
-      rotBatch(broker, partition, world.oneOf(cold));
+      ColdBatch batch = world.oneOf(cold);
+      rotBatch(broker, partition, batch, batch.nextBatch() <= shard.get().highWatermark(partition));
+    }
+  }
+
+  private void killAllAndRotTails(TopicIdPartition partition) {
+    for (SimulatedBroker broker : workload.brokers()) {
+      workload
+          .replicas(broker)
+          .map(SimulatedReplicas::shard)
+          .filter(shard -> shard.has(partition))
+          .ifPresent(shard -> rotSector(broker, partition, shard.highWatermark(partition)));
+    }
+    workload.crashAll();
+  }
+
+  /** Garbles a part of the unindexed tail, or makes a sector of it unreadable. */
+  private void rotSector(SimulatedBroker broker, TopicIdPartition partition, long highWatermark) {
+    MemoryDisk disk = workload.disk(broker);
+    List<String> paths = files(disk, partition, LogFiles.SEGMENT);
+    if (paths.isEmpty()) {
+      return;
+    }
+    String path = paths.get(paths.size() - 1);
+    ByteBuf bytes = Unpooled.wrappedBuffer(disk.content(path));
+    boolean isUnreadable = world.chance(0.3);
+    int from = (int) world.between(0, bytes.writerIndex() - 1);
+    from -= isUnreadable ? from % SECTOR_BYTES : 0;
+    int to =
+        (int)
+            Math.min(
+                bytes.writerIndex(), from + (isUnreadable ? SECTOR_BYTES : world.between(20, 200)));
+    long startOffset = Long.MAX_VALUE;
+    long endOffset = 0;
+    int at = 0;
+    while (at < to && at + RecordBatch.HEADER_BYTES <= bytes.writerIndex()) {
+      var batch = new RecordBatch(bytes, at);
+      at += Math.max(RecordBatch.HEADER_BYTES, batch.sizeInBytes());
+      startOffset = at > from ? Math.min(startOffset, batch.baseOffset()) : startOffset;
+      endOffset = batch.nextOffset();
+    }
+    var next = new Rotten(broker, partition, path, from, to - from, startOffset, endOffset, true);
+    if (at >= to && endOffset <= highWatermark && !isIndexed(next) && leavesIntactCopies(next)) {
+      rot(next, isUnreadable);
     }
   }
 
@@ -150,7 +209,9 @@ final class RottingDisks {
     if (!paths.isEmpty()) {
       String path = paths.get(paths.size() - 1);
       int position = (int) world.between(0, disk.content(path).length - 1);
-      var next = new Rotten(broker, partition, path, position, baseOffsetOf(path), Long.MAX_VALUE);
+      var next =
+          new Rotten(
+              broker, partition, path, position, 1, baseOffsetOf(path), Long.MAX_VALUE, false);
       if (!isIndexed(next)) {
         rot(next, world.chance(0.2));
       }
@@ -163,36 +224,58 @@ final class RottingDisks {
     if (!paths.isEmpty()) {
       String path = world.oneOf(paths);
       int position = (int) world.between(0, disk.content(path).length - 1);
-      rot(new Rotten(broker, partition, path, position, 0, 0), world.chance(0.2));
+      rot(new Rotten(broker, partition, path, position, 1, 0, 0, false), world.chance(0.2));
     }
   }
 
-  private void rotBatch(SimulatedBroker broker, TopicIdPartition partition, ColdBatch batch) {
+  private void rotBatch(
+      SimulatedBroker broker, TopicIdPartition partition, ColdBatch batch, boolean isCommitted) {
     boolean isUnreadable = world.chance(0.2);
     int byteOfBatch = (int) world.between(0, batch.sizeBytes() - 1);
     int position = batch.position() + byteOfBatch;
     var next =
         isUnreadable || byteOfBatch <= LAST_HEADER_BYTE
             ? new Rotten(
-                broker, partition, batch.path(), position, batch.segmentStart(), batch.segmentEnd())
+                broker,
+                partition,
+                batch.path(),
+                position,
+                1,
+                batch.segmentStart(),
+                batch.segmentEnd(),
+                isCommitted)
             : new Rotten(
-                broker, partition, batch.path(), position, batch.baseOffset(), batch.nextBatch());
-    if (Stream.concat(Stream.of(next), remaining().stream().filter(next::overlaps))
-        .allMatch(each -> isIntactWithout(broker, each))) {
+                broker,
+                partition,
+                batch.path(),
+                position,
+                1,
+                batch.baseOffset(),
+                batch.nextBatch(),
+                isCommitted);
+    if (leavesIntactCopies(next)) {
       broker.trace("rots in byte %d of the batch at %d", byteOfBatch, batch.baseOffset());
       rot(next, isUnreadable);
     }
   }
 
+  private boolean leavesIntactCopies(Rotten next) {
+    return Stream.concat(Stream.of(next), remaining().stream().filter(next::overlaps))
+        .allMatch(each -> isIntactWithout(next.broker, each));
+  }
+
   private void rot(Rotten next, boolean isUnreadable) {
     MemoryDisk disk = workload.disk(next.broker);
-    if (isUnreadable) {
-      disk.makeUnreadable(next.path, next.position);
-    } else {
-      disk.flip(next.path, next.position, (int) world.between(0, 7));
+    for (int at = next.position; at < next.position + next.length; at++) {
+      if (isUnreadable) {
+        disk.makeUnreadable(next.path, at);
+      } else {
+        disk.flip(next.path, at, (int) world.between(0, 7));
+      }
     }
     next.broker.trace(
-        "rots in byte %d of %s, unreadable: %s", next.position, next.path, isUnreadable);
+        "rots in %d bytes from byte %d of %s, unreadable: %s",
+        next.length, next.position, next.path, isUnreadable);
     rotten.add(next);
     replicas.putIfAbsent(next.partition, stateOf(next.partition).replicas());
     strikes++;
@@ -232,7 +315,9 @@ final class RottingDisks {
   }
 
   private void remove(Rotten place) {
-    workload.disk(place.broker).removeRot(place.path, place.position);
+    for (int at = place.position; at < place.position + place.length; at++) {
+      workload.disk(place.broker).removeRot(place.path, at);
+    }
   }
 
   /** Whether another replica may need this broker for a repair. */
@@ -249,27 +334,43 @@ final class RottingDisks {
     uncovered(broker).forEach(this::remove);
   }
 
-  /** Without an index, a start can't notice a false leader epoch that fits its neighbours. */
-  void spareUnindexedEpochs(SimulatedBroker broker) {
-    uncovered(broker).stream()
-        .filter(each -> !isIndexed(each) && isInEpoch(each))
+  /**
+   * Without an index, a start can't notice a false leader epoch that has begun and fits its
+   * neighbours. {@code DamagedSectorTest} shows that such an epoch costs no record.
+   */
+  void sparePlausibleEpochs(SimulatedBroker broker) {
+    remaining().stream()
+        .filter(each -> each.broker == broker && each.isInSegment() && each.length == 1)
+        .filter(each -> !isIndexed(each) && isInLowestByteOfEpoch(each))
         .forEach(this::remove);
   }
 
-  private boolean isInEpoch(Rotten place) {
+  private boolean isInLowestByteOfEpoch(Rotten place) {
     ByteBuf bytes = Unpooled.wrappedBuffer(workload.disk(place.broker).content(place.path));
     long at = 0;
     while (at + RecordBatch.MAGIC_AT <= place.position) {
       at += Math.max(RecordBatch.HEADER_BYTES, new RecordBatch(bytes, (int) at).sizeInBytes());
     }
-    return place.position >= at + RecordBatch.PARTITION_LEADER_EPOCH_AT;
+    return place.position == at + RecordBatch.MAGIC_AT - 1;
   }
 
-  /** The rot in batches that a start may have to read. */
+  /** The rot in batches that a start may have to read, and may not be able to patch. */
   private List<Rotten> uncovered(SimulatedBroker broker) {
     return remaining().stream()
         .filter(each -> each.broker == broker && each.isInSegment() && !isCovered(each))
+        .filter(each -> !isPatchable(each))
         .toList();
+  }
+
+  private boolean isPatchable(Rotten place) {
+    var lastRun =
+        new LastRun(
+            workload.disk(place.broker),
+            new RunFile.Name(0, new LogShards(1)),
+            () -> Optional.of(place.broker.machine().bootId()));
+    return !isCompacted
+        && place.isCommitted
+        && (isIndexed(place) || lastRun.wasInThisBoot(place.partition));
   }
 
   private boolean isCovered(Rotten place) {
@@ -305,13 +406,22 @@ final class RottingDisks {
   /** Scrubs until nothing is damaged; false if that takes longer than the limit. */
   boolean awaitRepairs(long limitMicros) {
     long untilMicros = world.nowMicros() + limitMicros;
+    boolean isRepaired;
     do {
+      // A log that is opened after this round's scrub needs another round.
+      boolean areAllOpen = unscrubbed().isEmpty();
       spareAfterReassignments();
       electWithoutUnopenedLogs();
       shards().forEach(SimulatedShard::scrub);
       world.runUntil(world.nowMicros() + 2 * World.SECONDS);
-    } while (!damage().isEmpty() && world.nowMicros() < untilMicros);
-    return damage().isEmpty();
+      isRepaired = areAllOpen && damage().isEmpty() && unscrubbed().isEmpty();
+    } while (!isRepaired && world.nowMicros() < untilMicros);
+    return isRepaired;
+  }
+
+  /** Also the logs that wait for a patch. */
+  List<DescribeDamage.Unscrubbed> unscrubbed() {
+    return shards().stream().flatMap(shard -> shard.damage().unscrubbed().stream()).toList();
   }
 
   /**

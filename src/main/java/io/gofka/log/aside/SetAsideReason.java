@@ -14,6 +14,8 @@ public enum SetAsideReason {
       "A reassignment has removed this replica while it was out of sync, or while no other replica was known to be undamaged."),
   OTHERS_DAMAGED(
       "A reassignment has removed this replica, and all remaining in-sync replicas were damaged."),
+  BEHIND_DAMAGE(
+      "A power failure or the disk has damaged the log before these records, and the log has gone on without them."),
   COMMITTED("Consumers may have read these records, but the leader doesn't have them."),
   UNCLEAN_ELECTION("A leader was elected that may lack these records. They may be committed."),
   LOST_OBJECTS("The bucket may have lost objects with these records."),

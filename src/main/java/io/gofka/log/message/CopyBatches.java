@@ -29,6 +29,8 @@ public record CopyBatches(
   /** A larger batch is not copied, because it wouldn't fit into a message between nodes. */
   public static final int MAX_BYTES = 16 << 20;
 
+  private static final long UNKNOWN_END = Long.MAX_VALUE - 1;
+
   public CopyBatches {
     if (startOffset < 0 || endOffset <= startOffset) {
       throw new IllegalArgumentException("no offsets from " + startOffset + " to " + endOffset);
@@ -44,6 +46,15 @@ public record CopyBatches(
   /** The same request for a broker's set-aside logs. */
   public CopyBatches fromSetAside() {
     return new CopyBatches(partition, startOffset, endOffset, emptiesAborted, true);
+  }
+
+  /** For a log that can't be opened, and so doesn't know where its damage ends. */
+  public static CopyBatches from(TopicIdPartition partition, long startOffset) {
+    return new CopyBatches(partition, startOffset, UNKNOWN_END, false);
+  }
+
+  public boolean hasUnknownEnd() {
+    return endOffset == UNKNOWN_END;
   }
 
   /**

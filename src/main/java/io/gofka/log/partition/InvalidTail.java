@@ -2,6 +2,7 @@ package io.gofka.log.partition;
 
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.BatchScanner;
+import io.gofka.log.segment.DamagedFile;
 import io.gofka.log.segment.Segment;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
@@ -71,6 +72,11 @@ final class InvalidTail {
       }
     }
     return reachesCrc(new RecordBatch(read(from, RecordBatch.HEADER_BYTES), 0).crc());
+  }
+
+  /** Whether a batch with its CRC right follows the damage. */
+  boolean hasIntactBatch() throws IOException {
+    return new DamagedFile(file).find((int) from, this::mayBeHeader) < end;
   }
 
   private boolean mayBeHeader(RecordBatch header) {

@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * <p>A log with a short tail behind its recovery point stores only its synced offset. Reading that
  * tail at the next start costs less than writing and reading an index, a snapshot and the epochs. A
- * damaged log always gets its index: recovery refuses a log whose synced tail is damaged.
+ * damaged log always gets its index: damage in a synced tail keeps a log from being opened.
  */
 public final class LogClosing {
   private final PartitionLog log;

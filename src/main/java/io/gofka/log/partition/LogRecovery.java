@@ -52,6 +52,7 @@ public final class LogRecovery {
   private final List<OffsetRange> damage = new ArrayList<>();
   private boolean identified;
   private boolean isOnlyReplica;
+  private Optional<LogPast> past = Optional.empty();
   private boolean hasScrubState;
   private long minLogStart;
   private long missingEndOffset;
@@ -134,6 +135,15 @@ public final class LogRecovery {
     return this;
   }
 
+  /**
+   * Damage that another replica may repair causes a {@link DamagedPlaceException}, in place of a
+   * truncation or a {@link LogCorruptException}.
+   */
+  public LogRecovery stoppingAtDamage(LogPast known) {
+    past = Optional.of(known);
+    return this;
+  }
+
   public PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
@@ -161,7 +171,9 @@ public final class LogRecovery {
       LogFiles.offset(name, LogFiles.PRODUCERS).ifPresent(snapshotOffsets::add);
       LogFiles.offset(name, LogFiles.SEGMENT + LogFiles.DELETED).ifPresent(deletedOffsets::add);
       missingEndOffset = LogFiles.offset(name, LogFiles.MISSING).orElse(missingEndOffset);
-      if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
+      if (name.endsWith(LogFiles.DELETED)
+          || name.endsWith(LogFiles.TEMPORARY)
+          || name.equals(LogFiles.GIVE_UP)) {
         leftovers.add(name);
       }
     }
@@ -181,8 +193,12 @@ public final class LogRecovery {
     SegmentRecovery.Result found =
         new SegmentRecovery(
                 disk, folder, partition, config, timestampMs, cleaned, deletedOffsets, aborted)
+            .stoppingAtDamage(past, isOnlyReplica)
             .recover(
                 baseOffsets, indexOffsets, knownLogStart, Math.max(synced, syncedBefore(stored)));
+    if (found.damagedPlace().isPresent()) {
+      throw stopAt(found.damagedPlace().get(), found);
+    }
     damage.addAll(found.damage());
     long logStartOffset = found.logStartOffset();
     List<Segment> segments = found.segments();
@@ -241,6 +257,30 @@ public final class LogRecovery {
         snapshot.state(),
         snapshots,
         recoveryPoint);
+  }
+
+  private DamagedPlaceException stopAt(DamagedPlace place, SegmentRecovery.Result found)
+      throws IOException {
+    if (!isOnlyReplica || place.kind() != DamagedPlace.Kind.CHANGED) {
+      return new DamagedPlaceException(place);
+    }
+    long endOffset = place.cut().offset();
+    snapshotOffsets.removeIf(offset -> offset > endOffset);
+    LogSnapshots.Found producers =
+        LogSnapshots.load(
+            disk,
+            folder,
+            partition,
+            snapshotOffsets,
+            found.segments().get(0).baseOffset(),
+            endOffset,
+            timestampMs,
+            new ProducerMemory(0)); // Open transactions are kept whatever the limit is.
+    replay(found, producers, new LeaderEpochs(), endOffset);
+    return new DamagedPlaceException(
+        producers.state().openTransactions() > 0
+            ? place.as(DamagedPlace.Kind.IN_TRANSACTION)
+            : place);
   }
 
   /** An emptied log got a snapshot, but not its new start: that snapshot proves no records. */
@@ -436,7 +476,11 @@ public final class LogRecovery {
     // The tail was just scanned, so its headers and markers are intact.
     long tailOffset = found.proven().endOffset();
     var replay =
-        new LogReplay(partition, config.indexIntervalBytes(), isOnlyReplica ? tailOffset : 0);
+        new LogReplay(
+            partition,
+            config.indexIntervalBytes(),
+            isOnlyReplica ? tailOffset : 0,
+            past.isPresent() && !isOnlyReplica);
     aborted.findBefore(snapshot.offset(), segments, replay);
     long from = Math.min(snapshot.offset(), epochsKnownTo);
     for (Segment segment : segments) {

@@ -7,6 +7,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.partition.DamagedPlace.Kind;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.IndexFile.Indexed;
@@ -18,6 +19,7 @@ import io.gofka.log.segment.SparseIndex;
 import io.gofka.log.segment.TailScan;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,9 @@ import org.slf4j.Logger;
  * is truncated; see {@link InvalidTail} for damage there. Before it, missing or damaged data was
  * durable once: that causes a {@link LogCorruptException}, and nothing is truncated. A single
  * flipped bit usually has neither effect, see {@link TailScan}.
+ *
+ * <p>With a {@link LogPast}, the search ends at a {@link DamagedPlace} instead, unless a power
+ * failure can explain the damage.
  */
 final class SegmentRecovery {
   private static final Logger LOG = Loggers.of(SegmentRecovery.class);
@@ -48,6 +53,9 @@ final class SegmentRecovery {
   private final CleanerCheckpoint cleaned;
   private final List<Long> deletedOffsets;
   private final AbortedRecovery aborted;
+  private Optional<LogPast> past = Optional.empty();
+  private boolean isOnlyReplica;
+  private Optional<DamagedPlace> damagedPlace = Optional.empty();
   private final Map<Long, SegmentSummary> summaries = new HashMap<>();
   private final Map<Long, List<AbortedTransaction>> knownAborted = new HashMap<>();
   private final List<Long> damagedIndexes = new ArrayList<>();
@@ -73,6 +81,7 @@ final class SegmentRecovery {
    * @param proven the part of the last segment that its index covers
    * @param hasCutDamage see {@link LogDurability#hasCutDamage}
    * @param damage see {@link TailScan#damage}
+   * @param damagedPlace if present, the segments end there, and nothing was truncated
    */
   record Result(
       List<Segment> segments,
@@ -83,7 +92,8 @@ final class SegmentRecovery {
       Optional<OffsetAndEpoch> lastProven,
       SegmentSummary proven,
       boolean hasCutDamage,
-      List<OffsetRange> damage) {}
+      List<OffsetRange> damage,
+      Optional<DamagedPlace> damagedPlace) {}
 
   /**
    * @param timestampMs wall clock
@@ -107,6 +117,13 @@ final class SegmentRecovery {
     this.partition = partition;
     this.config = config;
     this.timestampMs = timestampMs;
+  }
+
+  /** See {@link LogRecovery#stoppingAtDamage}. */
+  SegmentRecovery stoppingAtDamage(Optional<LogPast> known, boolean onlyReplica) {
+    past = known;
+    isOnlyReplica = onlyReplica;
+    return this;
   }
 
   /**
@@ -137,6 +154,9 @@ final class SegmentRecovery {
     } else {
       walk(live);
     }
+    if (damagedPlace.isPresent()) {
+      return result(List.of());
+    }
     long end = segments.isEmpty() ? 0 : last().endOffset();
     if (end < syncedOffset) {
       throw corrupt("the log ends at " + end, end);
@@ -150,6 +170,10 @@ final class SegmentRecovery {
     } else {
       continueAfterGap();
     }
+    return result(leftovers);
+  }
+
+  private Result result(List<Long> leftovers) {
     return new Result(
         segments,
         unproven,
@@ -159,7 +183,8 @@ final class SegmentRecovery {
         lastProven,
         proven,
         hasCutDamage,
-        damage);
+        damage,
+        damagedPlace);
   }
 
   /**
@@ -242,6 +267,10 @@ final class SegmentRecovery {
         }
         continue;
       }
+      damagedPlace = damageKind(found).map(kind -> placeAfter(found.segment, kind));
+      if (damagedPlace.isPresent()) {
+        return;
+      }
       cut(found, next);
       if (damagedIndexes.contains(found.segment.baseOffset())) {
         unproven.add(found.segment);
@@ -256,8 +285,10 @@ final class SegmentRecovery {
   /**
    * @param proven whether its index covers all of it
    * @param known the part of it that its index covers
+   * @param isUnreadable whether a bad sector has ended its scan
    */
-  private record Found(Segment segment, long fileSize, boolean proven, Indexed known) {
+  private record Found(
+      Segment segment, long fileSize, boolean proven, Indexed known, boolean isUnreadable) {
     boolean isFollowedBy(long nextBaseOffset) {
       return segment.summary().coveredEndOffset() == nextBaseOffset;
     }
@@ -293,11 +324,12 @@ final class SegmentRecovery {
     if (whole) {
       Segment segment = found(baseOffset, summary);
       Indexed known = new Indexed(summary, new SparseIndex());
-      return new Found(segment, fileSize, true, known);
+      return new Found(segment, fileSize, true, known, false);
     }
     Indexed known = known(baseOffset);
-    Indexed found = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known, next);
-    if (found.summary().sizeBytes() < summary.sizeBytes()) {
+    Scanned scanned = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known, next);
+    Indexed found = scanned.valid;
+    if (found.summary().sizeBytes() < summary.sizeBytes() && past.isEmpty()) {
       throw corrupt(
           "the segment at " + baseOffset + " is damaged at position " + found.summary().sizeBytes(),
           found.summary().endOffset());
@@ -320,7 +352,7 @@ final class SegmentRecovery {
     segment.syncs().onRecoveredWith(damage);
     aborted.scanned(
         segment, knownAborted.getOrDefault(baseOffset, List.of()), known.summary().endOffset());
-    return new Found(segment, fileSize, false, known);
+    return new Found(segment, fileSize, false, known, scanned.isUnreadable);
   }
 
   private Segment found(long baseOffset, SegmentSummary summary) throws IOException {
@@ -357,18 +389,29 @@ final class SegmentRecovery {
     return indexed;
   }
 
-  private Indexed scan(long baseOffset, int size, Indexed known, Optional<Long> next)
+  private record Scanned(Indexed valid, boolean isUnreadable) {}
+
+  private Scanned scan(long baseOffset, int size, Indexed known, Optional<Long> next)
       throws IOException {
     if (known.summary().sizeBytes() == size) {
-      return known;
+      return new Scanned(known, false);
     }
     DiskFile file = disk.open(LogFiles.segment(folder, baseOffset));
     try {
       var bounds =
           new TailScan.Bounds(
-              baseOffset, size, cleaned.mayHaveGaps(baseOffset), lastEpoch(), syncedOffset, next);
+              baseOffset,
+              size,
+              cleaned.mayHaveGaps(baseOffset),
+              lastEpoch(),
+              syncedOffset,
+              next,
+              epoch -> past.isEmpty() || past.get().mayHaveEpoch(epoch));
       var scan = new TailScan(file, bounds, config.indexIntervalBytes());
       Indexed found = scan.run(known);
+      if (scan.unreadable().isPresent() && past.isEmpty()) {
+        throw scan.unreadable().get();
+      }
       damage.addAll(scan.damage());
       for (OffsetRange range : scan.damage()) {
         LOG.warn(
@@ -384,7 +427,7 @@ final class SegmentRecovery {
             LogFiles.segment(folder, baseOffset),
             position);
       }
-      return found;
+      return new Scanned(found, scan.unreadable().isPresent());
     } finally {
       file.release();
     }
@@ -416,6 +459,40 @@ final class SegmentRecovery {
   }
 
   // ---- the end of the log
+
+  /** Empty if the log is cut after the segment's valid batches, or refused. */
+  private Optional<Kind> damageKind(Found found) throws IOException {
+    Segment segment = found.segment;
+    if (past.isEmpty() || segment.sizeBytes() == found.fileSize) {
+      return Optional.empty();
+    }
+    // Asked in any case: a later attempt must get the answer of the start.
+    boolean mayBeTorn =
+        past.get().mayHaveLostPower()
+            && segment.endOffset() >= syncedOffset
+            && !damagedIndexes.contains(segment.baseOffset());
+    if (found.isUnreadable) {
+      return Optional.of(Kind.UNREADABLE);
+    }
+    try (DiskFile file = disk.open(segment.path())) {
+      var tail = new InvalidTail(file, segment, found.fileSize);
+      if (tail.isUnfinishedWrite() || (mayBeTorn && !(isOnlyReplica && tail.hasIntactBatch()))) {
+        return Optional.empty();
+      }
+      if (isOnlyReplica) {
+        verifyBefore(file, found);
+      }
+      return Optional.of(mayBeTorn ? Kind.MAY_BE_TORN : Kind.CHANGED);
+    } catch (UnreadableException furtherOn) {
+      return Optional.of(Kind.UNREADABLE);
+    }
+  }
+
+  private DamagedPlace placeAfter(Segment valid, Kind kind) {
+    long offset = valid.endOffset();
+    var cut = new LogCut(offset, valid.baseOffset(), valid.sizeBytes(), offset);
+    return new DamagedPlace(partition, cut, lastEpoch(), syncedOffset, kind);
+  }
 
   private void cut(Found found, Optional<Long> next) throws IOException {
     Segment segment = found.segment;
@@ -455,7 +532,7 @@ final class SegmentRecovery {
   private void prepareCut(InvalidTail tail, Segment segment, long bytes) throws IOException {
     hasCutDamage = !tail.isUnfinishedWrite();
     if (hasCutDamage) {
-      noteCut();
+      noteCut(disk, folder);
     }
     if (hasCutDamage && tail.hasCompleteBatch()) {
       Optional<String> kept = tail.keep(disk, folder);
@@ -477,7 +554,7 @@ final class SegmentRecovery {
   }
 
   /** Needs no sync: after a power failure, no election relies on unsynced records. */
-  private void noteCut() throws IOException {
+  static void noteCut(Disk disk, String folder) throws IOException {
     try {
       disk.open(LogFiles.in(folder, LogFiles.UNREPORTED_CUT)).release();
     } catch (IOException failure) {

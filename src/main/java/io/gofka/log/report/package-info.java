@@ -7,6 +7,7 @@
  * controller, and then renews the files. Only then does it follow leaders, and the broker gets
  * unfenced. So a crash in between repeats the check.
  *
- * <p>{@code metadata/election} describes the elections. A single node has none of this.
+ * <p>{@code metadata/election} describes the elections. A single node has none of this: its files
+ * tell only a {@link LastRun} whether the machine has restarted.
  */
 package io.gofka.log.report;

@@ -61,6 +61,16 @@ final class FlipSearch {
     } else {
       bits = bitsInBaseOffset(valid, batch);
     }
+    return onlyOf(bits);
+  }
+
+  /** The same for a last batch whose leader epoch hasn't begun. */
+  OptionalLong bitInLastEpoch(SegmentSummary before) throws IOException {
+    RecordBatch last = scanner.headerAt(before.sizeBytes()).orElseThrow();
+    return onlyOf(bitsInEpoch(before, last, last.partitionLeaderEpoch()));
+  }
+
+  private static OptionalLong onlyOf(List<Long> bits) {
     return bits.size() == 1 ? OptionalLong.of(bits.get(0)) : OptionalLong.empty();
   }
 
@@ -131,7 +141,10 @@ final class FlipSearch {
         batch,
         RecordBatch.PARTITION_LEADER_EPOCH_AT,
         Integer.BYTES,
-        original -> continues(before, original) && original.partitionLeaderEpoch() <= maxEpoch);
+        original ->
+            continues(before, original)
+                && original.partitionLeaderEpoch() <= maxEpoch
+                && bounds.mayHaveEpoch().test(original.partitionLeaderEpoch()));
   }
 
   private interface HeaderCheck {

@@ -3,6 +3,7 @@ package io.gofka.log.segment;
 import io.gofka.common.OffsetRange;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 
 /**
  * Scans the batches that no index covers, as long as each is complete and continues the batch
@@ -27,6 +29,7 @@ public final class TailScan {
   private final int indexIntervalBytes;
   private final List<OffsetRange> damage = new ArrayList<>();
   private final List<Integer> correctedPositions = new ArrayList<>();
+  private Optional<UnreadableException> unreadable = Optional.empty();
 
   /**
    * What is known of a segment without reading it.
@@ -35,6 +38,7 @@ public final class TailScan {
    * @param minEpoch leader epoch of the last record before the segment
    * @param syncedOffset up to where other files prove that the log was durable
    * @param nextBaseOffset of the following segment
+   * @param mayHaveEpoch false for a leader epoch that hasn't begun
    */
   public record Bounds(
       long baseOffset,
@@ -42,7 +46,8 @@ public final class TailScan {
       boolean mayHaveGaps,
       int minEpoch,
       long syncedOffset,
-      Optional<Long> nextBaseOffset) {
+      Optional<Long> nextBaseOffset,
+      IntPredicate mayHaveEpoch) {
     boolean continues(RecordBatch batch, long endOffset, int lastEpoch) {
       return (mayHaveGaps ? batch.baseOffset() >= endOffset : batch.baseOffset() == endOffset)
           && batch.partitionLeaderEpoch() >= Math.max(minEpoch, lastEpoch)
@@ -66,12 +71,26 @@ public final class TailScan {
     return correctedPositions;
   }
 
+  /** Present if a bad sector has ended the scan, up to a chunk before that sector. */
+  public Optional<UnreadableException> unreadable() {
+    return unreadable;
+  }
+
   /**
    * @param known the part that is proven already; the scan begins after it
    * @return the valid part of the segment
    */
   public Indexed run(Indexed known) throws IOException {
     var indexer = new SegmentIndexer(bounds.baseOffset(), known.summary(), known.index());
+    try {
+      return run(known, indexer);
+    } catch (UnreadableException badSector) {
+      unreadable = Optional.of(badSector);
+      return new Indexed(indexer.summary(), indexer.index());
+    }
+  }
+
+  private Indexed run(Indexed known, SegmentIndexer indexer) throws IOException {
     // Set while the last batch raises the leader epoch or follows a gap, which no CRC confirms.
     Optional<SegmentSummary> beforeLeap = Optional.empty();
     OptionalLong flippedBit;
@@ -93,6 +112,9 @@ public final class TailScan {
         indexer.add(batch, indexIntervalBytes);
       }
       flippedBit = flips.correctableBit(indexer.summary(), beforeLeap);
+      if (flippedBit.isEmpty() && hasFalseEpoch(beforeLeap, indexer)) {
+        flippedBit = flips.bitInLastEpoch(beforeLeap.get());
+      }
     }
     if (flippedBit.isPresent() && correctedPositions.size() < MAX_CORRECTIONS) {
       correct(flippedBit.getAsLong());
@@ -100,13 +122,25 @@ public final class TailScan {
       damage.clear();
       return run(known);
     }
-    if (beforeLeap.isPresent()
-        && indexer.sizeBytes() < bounds.fileBytes()
-        && refutesLeap(beforeLeap.get(), indexer)) {
+    if (hasFalseEpoch(beforeLeap, indexer)
+        || (beforeLeap.isPresent()
+            && indexer.sizeBytes() < bounds.fileBytes()
+            && refutesLeap(beforeLeap.get(), indexer))) {
       indexer.index().truncate(beforeLeap.get().sizeBytes());
       return new Indexed(beforeLeap.get(), indexer.index());
     }
     return new Indexed(indexer.summary(), indexer.index());
+  }
+
+  /**
+   * Whether only the log's last batch has a leader epoch that hasn't begun. With more such batches,
+   * the metadata is older than the log.
+   */
+  private boolean hasFalseEpoch(Optional<SegmentSummary> beforeLeap, SegmentIndexer scanned) {
+    return beforeLeap.isPresent()
+        && bounds.nextBaseOffset().isEmpty()
+        && !bounds.mayHaveEpoch().test(scanned.lastEpoch())
+        && bounds.mayHaveEpoch().test(Math.max(bounds.minEpoch(), beforeLeap.get().lastEpoch()));
   }
 
   /** Syncs at once: the batch may count as durable, and then get an index without another sync. */

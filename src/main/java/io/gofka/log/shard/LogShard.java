@@ -275,7 +275,8 @@ public final class LogShard {
             watermarks,
             reports,
             runFiles,
-            replication);
+            replication,
+            resources);
     closing = new ShardClosing(table, work, failures, directories, resources.manyLogs());
     tidying = new ShardTidying(table, loop, work, failures, tier, directories, expiry, replication);
     memory = new ShardMemory(table, loop, work, failures, limits);

@@ -4,7 +4,9 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.partition.DamagedPlaceException;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogPast;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.MissingStart;
@@ -12,11 +14,15 @@ import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.report.LastRun;
+import io.gofka.log.report.RunFile;
 import io.gofka.log.shard.append.ShardAppends;
 import io.gofka.log.shard.directory.ShardDirectories;
 import io.gofka.log.shard.directory.ShardDirectories.Place;
 import io.gofka.log.shard.directory.ShardFolders;
 import io.gofka.log.shard.directory.ShardMoves;
+import io.gofka.log.shard.opening.LastResort;
+import io.gofka.log.shard.opening.ShardPatches;
 import io.gofka.log.shard.replication.ShardReplication;
 import io.gofka.log.shard.replication.ShardReports;
 import io.gofka.log.shard.replication.ShardRunFiles;
@@ -31,6 +37,7 @@ import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +52,9 @@ import org.slf4j.Logger;
 final class ShardOpening {
   private static final Logger LOG = Loggers.of(ShardOpening.class);
 
+  /** A bad disk may not keep what a {@link LastResort} writes. */
+  private static final int MAX_LAST_RESORTS = 4;
+
   private final PartitionTable table;
   private final Loop loop;
   private final ShardWork work;
@@ -58,6 +68,10 @@ final class ShardOpening {
   private final ShardReports reports;
   private final ShardRunFiles runFiles;
   private final ShardReplication replication;
+  private final ShardResources resources;
+  private final ShardPatches patches;
+  // Used by the ordered worker only.
+  private final Map<LogDirectory, LastRun> lastRuns = new HashMap<>();
 
   ShardOpening(
       PartitionTable table,
@@ -72,7 +86,8 @@ final class ShardOpening {
       ShardWatermarks watermarks,
       ShardReports reports,
       ShardRunFiles runFiles,
-      ShardReplication replication) {
+      ShardReplication replication,
+      ShardResources resources) {
     this.table = table;
     this.loop = loop;
     this.work = work;
@@ -86,6 +101,8 @@ final class ShardOpening {
     this.reports = reports;
     this.runFiles = runFiles;
     this.replication = replication;
+    this.resources = resources;
+    this.patches = new ShardPatches(table, loop, work, failures);
   }
 
   /**
@@ -213,13 +230,33 @@ final class ShardOpening {
       ShardPartition partition = next.partition();
       try {
         outcomes.add(
-            new Opened(partition, Optional.of(openWhatIsLeft(next, memory)), Optional.empty()));
+            new Opened(partition, Optional.of(openOverDamage(next, memory)), Optional.empty()));
       } catch (IOException | RuntimeException failure) {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
     }
     ShardMemory.warnOfForgotten(table.shard(), memory.takeForgottenEarly());
     return outcomes;
+  }
+
+  private PartitionLog openOverDamage(ToOpen next, ProducerMemory memory) throws IOException {
+    ShardPartition partition = next.partition();
+    for (int resorts = 0; ; resorts++) {
+      try {
+        return openWhatIsLeft(next, memory);
+      } catch (DamagedPlaceException damage) {
+        var resort =
+            new LastResort(
+                partition.directory().disk(),
+                damage.place(),
+                resources.uniqueIds(),
+                loop.timestampMs());
+        if (resorts == MAX_LAST_RESORTS
+            || !resort.apply(partition.hasSingleReplica() && next.isImageCurrent())) {
+          throw damage;
+        }
+      }
+    }
   }
 
   private PartitionLog openWhatIsLeft(ToOpen next, ProducerMemory memory) throws IOException {
@@ -244,7 +281,7 @@ final class ShardOpening {
               // Other replicas would delete their copies if this log began later.
               throw new IOException("segments are missing, and other replicas may have them");
             }
-            return recovery(partition).from(start).openLog(partition.jitter(), memory);
+            return recovery(next).from(start).openLog(partition.jitter(), memory);
           });
     }
   }
@@ -259,7 +296,7 @@ final class ShardOpening {
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
     if (next.identified()) {
-      return recovery(partition).identified().openLog(partition.jitter(), memory);
+      return recovery(next).identified().openLog(partition.jitter(), memory);
     }
     if (directory.disk().list(folder).isEmpty()) {
       return partition.newLog(
@@ -269,25 +306,56 @@ final class ShardOpening {
       folders.setAside(directory, folder);
       return partition.newLog(loop.timestampMs());
     }
-    return recovery(partition).openLog(partition.jitter(), memory);
+    return recovery(next).openLog(partition.jitter(), memory);
   }
 
-  private LogRecovery recovery(ShardPartition partition) {
+  private LogRecovery recovery(ToOpen next) {
+    ShardPartition partition = next.partition();
     TopicIdPartition id = partition.id();
     LogRecovery recovery =
         LogRecovery.of(
-            partition.directory().disk(),
-            LogDirectory.folderOf(id),
-            id,
-            partition.config(),
-            loop.timestampMs());
+                partition.directory().disk(),
+                LogDirectory.folderOf(id),
+                id,
+                partition.config(),
+                loop.timestampMs())
+            .stoppingAtDamage(pastOf(next));
     return partition.hasSingleReplica() ? recovery.asOnlyReplica() : recovery;
+  }
+
+  private LogPast pastOf(ToOpen next) {
+    ShardPartition partition = next.partition();
+    LastRun lastRun =
+        lastRuns.computeIfAbsent(
+            partition.directory(),
+            directory ->
+                new LastRun(
+                    directory.disk(),
+                    new RunFile.Name(table.shard(), table.shards()),
+                    resources.bootId()));
+    return new LogPast() {
+      @Override
+      public boolean mayHaveLostPower() {
+        return !lastRun.wasInThisBoot(partition.id());
+      }
+
+      /** The noted epoch tells damage from metadata that was rolled back. */
+      @Override
+      public boolean mayHaveEpoch(int leaderEpoch) {
+        return !next.isImageCurrent()
+            || leaderEpoch <= partition.leaderEpoch()
+            || lastRun.hasNotedEpoch(partition.id(), leaderEpoch);
+      }
+    };
   }
 
   private void opened(Opened outcome) {
     ShardPartition partition = outcome.partition();
     outcome.log().ifPresent(log -> opened(partition, log));
     outcome.failure().ifPresent(failure -> failures.onOpeningFailed(partition, failure));
+    if (outcome.failure().orElse(null) instanceof DamagedPlaceException damage) {
+      patches.onDamaged(partition, damage.place());
+    }
     appends.proceed(partition);
   }
 
@@ -351,8 +419,8 @@ final class ShardOpening {
 
   /** Tries again to open a partition, then calls {@code tried}. */
   void reopen(ShardPartition partition, Runnable tried) {
-    if (folders.isWaiting(partition) || !partition.isPlaced()) {
-      tried.run(); // It is opened when its folder name is free, or its directory available again.
+    if (folders.isWaiting(partition) || !partition.isPlaced() || patches.isPatching(partition)) {
+      tried.run(); // It waits for its folder name, its directory, or a good copy.
       return;
     }
     var toOpen = new ToOpen(partition, false, table.isRegistered());

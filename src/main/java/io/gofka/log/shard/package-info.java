@@ -13,6 +13,7 @@
  *   <li>{@code leader}: pushes to followers, commits, and the ISR.
  *   <li>{@code append}: appends, markers, mirrors, and deletion of records.
  *   <li>{@code cleaning}: compaction.
+ *   <li>{@code opening}: damage that keeps a log from being opened.
  *   <li>{@code damage}: scrubs, and repairs of damaged records.
  *   <li>{@code directory}: folders, moves between log directories, and records that are set aside.
  *   <li>{@code replication}: roles, following, truncation, and reports of lost records.

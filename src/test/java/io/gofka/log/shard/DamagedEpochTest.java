@@ -69,9 +69,22 @@ class DamagedEpochTest {
   }
 
   @Test
+  void lastEpochThatHasNotBegunIsCorrected() throws IOException {
+    changeEpoch(last().positionOf(4), EPOCH + 1024);
+    disk.kill();
+    fixture.start();
+    assertEquals(EPOCH, fixture.log(PARTITION).lastBatchEpoch());
+    assertEquals(5, fixture.append(PARTITION, "taken").get(0).baseOffset());
+  }
+
+  /** Two batches agree, so the metadata is older than the log. */
+  @Test
   void nothingIsAppendedBehindAnEpochThatHasNotBegun() throws IOException {
+    fixture.append(PARTITION, "v5");
+    fixture.host().runAll();
     List<String> records = fixture.records(PARTITION);
     changeEpoch(last().positionOf(4), EPOCH + 1024);
+    changeEpoch(last().positionOf(5), EPOCH + 1024);
     disk.kill();
     fixture.start();
     assertEquals(

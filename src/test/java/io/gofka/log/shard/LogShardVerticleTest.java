@@ -2,7 +2,6 @@ package io.gofka.log.shard;
 
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
@@ -44,6 +43,7 @@ import io.netty.channel.FileRegion;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -270,11 +270,15 @@ class LogShardVerticleTest {
     await(vertx.undeploy(deployment));
     image = ClusterImage.EMPTY;
     startShard();
+    List<Path> left = besidesRunFiles();
+    assertEquals(1, left.size());
+    assertTrue(left.get(0).toString().endsWith("-stray"), left.toString());
+    assertTrue(Files.exists(left.get(0).resolve("00000000000000000000.log")));
+  }
+
+  private List<Path> besidesRunFiles() throws IOException {
     try (var names = Files.list(directory)) {
-      List<Path> left = names.toList();
-      assertEquals(1, left.size());
-      assertTrue(left.get(0).toString().endsWith("-stray"), left.toString());
-      assertTrue(Files.exists(left.get(0).resolve("00000000000000000000.log")));
+      return names.filter(name -> !name.getFileName().toString().startsWith("run.")).toList();
     }
   }
 
@@ -424,8 +428,6 @@ class LogShardVerticleTest {
     startShard();
     TopicIdPartition topic = create("topic", Map.of());
     assertEquals(0, await(read(topic, 0, 1, 0, Form.BUFFER)).logStartOffset());
-    try (var names = Files.list(directory)) {
-      assertFalse(names.findAny().isPresent());
-    }
+    assertEquals(List.of(), besidesRunFiles());
   }
 }

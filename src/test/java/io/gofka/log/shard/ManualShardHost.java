@@ -67,6 +67,7 @@ public class ManualShardHost implements Loop {
   private final TransferThrottles throttles = new TransferThrottles(BrokerConfig.DEFAULTS, 0);
   private final ManualClock clock = new ManualClock(0, NOW);
   private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
+  private Optional<String> bootId = Optional.empty();
   private long nextId;
   private int workerTasks;
   private boolean onWorker;
@@ -112,7 +113,12 @@ public class ManualShardHost implements Loop {
         () -> new UUID(0, nextId++),
         throttles,
         uploads,
-        Optional::empty);
+        () -> bootId);
+  }
+
+  /** From the next start on. Without a boot id, each start must expect a power failure. */
+  public void boot(String id) {
+    bootId = Optional.of(id);
   }
 
   public TransferThrottles throttles() {

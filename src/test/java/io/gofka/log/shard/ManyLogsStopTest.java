@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.QuietRecovery;
@@ -181,18 +182,19 @@ class ManyLogsStopTest {
   }
 
   @Test
-  void damageToAShortTailAfterTheStopTakesThePartitionOffline() throws IOException {
+  void damageToAShortTailAfterTheStopCostsARange() throws IOException {
     Broker broker = new Broker();
     TopicIdPartition partition = broker.fixture.create("damaged", Map.of());
     broker.append(partition, "value");
     assertTrue(broker.stopsCleanly());
     assertFalse(broker.memory.files("").contains(LogFiles.index(partition.toString(), 0)));
     byte[] segment = broker.memory.content(LogFiles.segment(partition.toString(), 0));
-    segment[segment.length - 2] ^= 3; // A single bit would cost only its batch.
+    segment[segment.length - 2] ^= 3; // More than the CRC can locate.
 
     broker.fixture.start();
 
-    assertEquals(LogState.OFFLINE, broker.fixture.state(partition));
+    assertEquals(LogState.SERVING, broker.fixture.state(partition));
+    assertEquals(List.of(new OffsetRange(0, 1)), broker.fixture.log(partition).damage().ranges());
   }
 
   @Test

@@ -6,12 +6,14 @@ import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
 import io.gofka.log.partition.LeaderEpochs;
+import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.Removals;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
 import io.gofka.log.segment.Span;
+import io.gofka.log.shard.opening.UnopenedCopy;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardAborts;
@@ -56,7 +58,19 @@ public final class ShardCopies {
   }
 
   public void copy(CopyBatches request, Consumer<Copy> reply) {
-    copy(request, CopyBatches.MAX_BYTES, reply);
+    Optional<ShardPartition> unopened =
+        table
+            .partition(request.partition())
+            .filter(each -> each.state() == LogState.UNOPENED && each.isPlaced());
+    if (request.hasUnknownEnd() && unopened.isPresent()) {
+      Disk disk = unopened.get().directory().disk();
+      work.inOrder(
+          () -> UnopenedCopy.from(disk, request.partition(), request.startOffset()),
+          reply,
+          failure -> reply.accept(Copy.none(request.startOffset(), UNREADABLE)));
+    } else {
+      copy(request, CopyBatches.MAX_BYTES, reply);
+    }
   }
 
   void copy(CopyBatches request, int maxBytes, Consumer<Copy> reply) {

@@ -3,6 +3,7 @@ package io.gofka.log.shard.replication;
 import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.Uuids;
 import io.gofka.common.WarningInterval;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogConfig;
@@ -10,6 +11,7 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaLog;
+import io.gofka.log.report.LastRun;
 import io.gofka.log.report.RunFile;
 import io.gofka.log.report.RunFile.Replica;
 import io.gofka.log.report.RunFile.State;
@@ -124,6 +126,9 @@ public final class ShardRunFiles {
       if (!cutFiles.isEmpty()) {
         writeInOrder(Map.of(), stored -> {}); // No controller takes a report.
       }
+      if (settings.brokerEpoch() == 0) {
+        noteBoot();
+      }
       started.run();
       return;
     }
@@ -138,6 +143,28 @@ public final class ShardRunFiles {
                   storeLater();
                 }),
         failure);
+  }
+
+  /** A single node has no replicas to report, but its next start asks the {@link LastRun}. */
+  private void noteBoot() {
+    Optional<String> boot = bootId.get();
+    if (boot.isEmpty()) {
+      return;
+    }
+    List<LogDirectory> all = List.copyOf(directories.all());
+    var file =
+        new RunFile(table.brokerId(), new BrokerRun(Uuids.ZERO, 0), boot, all.size(), Map.of());
+    work.inOrder(
+        () -> {
+          for (LogDirectory directory : all) {
+            if (!file.equals(RunFile.readAll(directory.disk(), name).get(name))) {
+              file.write(directory.disk(), name);
+            }
+          }
+          return true;
+        },
+        stored -> {},
+        failure -> LOG.debug("Failed to store {}", name, failure));
   }
 
   /** On the worker thread. */

@@ -6,6 +6,7 @@ import io.gofka.log.aside.SetAsideFolder.Kind;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.SyncFailedException;
+import io.gofka.log.partition.DamagedPlaceException;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.Segment;
@@ -196,7 +197,7 @@ public final class ShardFailures {
         "{}: can't be opened in {} and is not served: {}. It will be tried again",
         partition.id(),
         partition.directoryName(),
-        failure.toString());
+        failure instanceof DamagedPlaceException ? failure.getMessage() : failure.toString());
     LOG.debug("{}: where the disk has failed", partition.id(), failure);
     partition.become(LogState.UNOPENED);
   }

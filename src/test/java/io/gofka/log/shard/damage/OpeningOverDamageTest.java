@@ -143,12 +143,12 @@ class OpeningOverDamageTest {
   // ---- the start
 
   @Test
-  void replicaWithAnUnreadableTailIsCopiedAgain() throws IOException {
+  void replicaWithAnUnreadableTailIsPatched() throws IOException {
     start(3, 18);
     damage(15, UNREADABLE);
     kill();
     followBroker2();
-    assertHealed("EXPIRING DAMAGED 0-15");
+    assertHealed();
   }
 
   @Test
@@ -171,14 +171,14 @@ class OpeningOverDamageTest {
         RecordBatch.PARTITION_LEADER_EPOCH_AT,
         RecordBatch.MAGIC_AT
       })
-  void replicaIsCopiedAgainIfItsStateDependsOnADamagedBatch(int byteOfBatch) throws IOException {
+  void replicaIsPatchedFirstIfItsStateDependsOnADamagedBatch(int byteOfBatch) throws IOException {
     start(3, 18);
     damage(5, byteOfBatch);
     damageSnapshots();
     kill();
     assertFalse(state().isReadable());
     followBroker2();
-    assertHealed("EXPIRING DAMAGED 0-18");
+    assertHealed();
   }
 
   @ParameterizedTest
@@ -374,6 +374,6 @@ class OpeningOverDamageTest {
     abortAndFlipTheMarkerToCommit();
     damageSnapshots();
     kill();
-    assertEquals(LogState.OFFLINE, state());
+    assertEquals(LogState.UNOPENED, state());
   }
 }

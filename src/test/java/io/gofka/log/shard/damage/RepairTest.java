@@ -286,7 +286,7 @@ class RepairTest {
     start(2);
     shards.isolate(2);
     shards.ruinHeader(1, 17);
-    shards.makeUnreadable(2, 37);
+    shards.broker(2).disk().delete(shards.log(2).reader().segmentFor(30).path());
     shards.broker(2).kill();
     shards.cluster.lead("t", 1, 2, 1);
     shards.cluster.advance(20_000);

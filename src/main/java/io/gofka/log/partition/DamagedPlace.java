@@ -1,0 +1,48 @@
+package io.gofka.log.partition;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
+import java.io.IOException;
+
+/**
+ * Damage that keeps a log from being opened, because the batches there may have had transaction
+ * markers, producers' sequence numbers, or a new leader epoch.
+ *
+ * @param cut the end of the intact batches. A bad sector may lie up to a scan's chunk behind it.
+ * @param lastEpoch leader epoch of the batch before the damage; -1 if unknown
+ * @param syncedOffset up to where other files prove that the log was durable
+ */
+public record DamagedPlace(
+    TopicIdPartition partition, LogCut cut, int lastEpoch, long syncedOffset, Kind kind) {
+
+  /** What is known of the damage. */
+  public enum Kind {
+    /** A power failure can explain it. */
+    MAY_BE_TORN,
+    /** The disk has changed batches that were completely written. */
+    CHANGED,
+    /** The same in a partition's only replica, where an open transaction may have ended. */
+    IN_TRANSACTION,
+    /** The disk doesn't give the bytes. It may still have them. */
+    UNREADABLE
+  }
+
+  public String folder() {
+    return LogDirectory.folderOf(partition);
+  }
+
+  public String path() {
+    return LogFiles.segment(folder(), cut.baseOffset());
+  }
+
+  /** Removes the damage and all later batches. Blocks on the disk. */
+  public void truncate(Disk disk) throws IOException {
+    SegmentRecovery.noteCut(disk, folder());
+    new LogTruncation(disk, folder(), partition).truncateAt(cut);
+  }
+
+  DamagedPlace as(Kind other) {
+    return new DamagedPlace(partition, cut, lastEpoch, syncedOffset, other);
+  }
+}

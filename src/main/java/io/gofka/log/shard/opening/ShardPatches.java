@@ -1,0 +1,178 @@
+package io.gofka.log.shard.opening;
+
+import io.gofka.common.Loggers;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.message.CopyBatches;
+import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.partition.DamagedPlace;
+import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.opening.UnopenedPatch.Progress;
+import io.gofka.log.shard.table.PartitionTable;
+import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
+import io.gofka.log.shard.work.ShardWork;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.ToBroker;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * Gets the batches for a {@link UnopenedPatch} from the replicas. Each failed opening starts an
+ * attempt, and the next opening finds the result. On the shard's thread.
+ */
+public final class ShardPatches {
+  private static final Logger LOG = Loggers.of(ShardPatches.class);
+
+  private final PartitionTable table;
+  private final Loop loop;
+  private final ShardWork work;
+  private final ShardFailures failures;
+  private final Set<ShardPartition> patching = new HashSet<>();
+
+  public ShardPatches(PartitionTable table, Loop loop, ShardWork work, ShardFailures failures) {
+    this.table = table;
+    this.loop = loop;
+    this.work = work;
+    this.failures = failures;
+  }
+
+  /** The log must not be opened meanwhile. */
+  public boolean isPatching(ShardPartition partition) {
+    return patching.contains(partition);
+  }
+
+  public void onDamaged(ShardPartition partition, DamagedPlace place) {
+    if (isWanted(partition) && !partition.hasSingleReplica() && patching.add(partition)) {
+      new Attempt(partition, place).beginWith(0);
+    }
+  }
+
+  private boolean isWanted(ShardPartition partition) {
+    return partition.state() == LogState.UNOPENED && !table.isStopping();
+  }
+
+  /**
+   * Each replica in turn begins a patch, since another replica's log may have diverged. All
+   * replicas may continue the patch, this broker too: its file may have the only intact batch for
+   * the proof.
+   */
+  private final class Attempt {
+    private final ShardPartition partition;
+    private final DamagedPlace place;
+    private final List<Integer> replicas;
+    private final Set<Integer> silent = new HashSet<>();
+    private final Set<Integer> undamaged = new HashSet<>();
+    private UnopenedPatch patch;
+    private int first;
+
+    Attempt(ShardPartition partition, DamagedPlace place) {
+      this.partition = partition;
+      this.place = place;
+      this.replicas = partition.image().replicas();
+    }
+
+    void beginWith(int replica) {
+      if (replica == replicas.size()) {
+        onNoCopy();
+        return;
+      }
+      first = replica;
+      patch = new UnopenedPatch(partition.directory().disk(), place);
+      ask(0);
+    }
+
+    /**
+     * @param asked how many replicas lack the next batch
+     */
+    private void ask(int asked) {
+      if (asked == replicas.size()) {
+        beginWith(first + 1);
+        return;
+      }
+      int source = replicas.get((first + asked) % replicas.size());
+      var request = CopyBatches.from(partition.id(), patch.nextOffset());
+      Consumer<Copy> answered = whileWanted(copy -> onCopy(source, copy, asked));
+      Consumer<Throwable> failed =
+          whileWanted(
+              unreachable -> {
+                silent.add(source);
+                ask(asked + 1);
+              });
+      if (silent.contains(source)) {
+        ask(asked + 1);
+      } else if (source == table.brokerId()) {
+        var disk = partition.directory().disk();
+        work.inOrder(
+            () -> UnopenedCopy.from(disk, place.partition(), request.startOffset()),
+            answered,
+            whileWanted(unreadable -> ask(asked + 1)));
+      } else {
+        loop.ask(
+            LogAddresses.LOG_COPY_BATCHES.elsewhere(),
+            new ToBroker<>(source, request),
+            answered,
+            failed);
+      }
+    }
+
+    private void onCopy(int source, Copy copy, int asked) {
+      if (!copy.source().isDamaged()) {
+        undamaged.add(source);
+      }
+      boolean hadAllRecords = partition.image().hadAllRecords(source);
+      work.inOrder(
+          () -> patch.add(copy, hadAllRecords),
+          whileWanted(progress -> onProgress(progress, asked)),
+          whileWanted(
+              failure -> {
+                LOG.debug("{}: the patch has failed", partition.id(), failure);
+                onNoCopy();
+              }));
+    }
+
+    private void onProgress(Progress progress, int asked) {
+      switch (progress) {
+        case NONE -> ask(asked + 1);
+        case NEEDS_MORE -> ask(0);
+        case UNFITTING -> beginWith(first + 1);
+        case WRITTEN -> {
+          patching.remove(partition);
+          LOG.warn(
+              "{}: repaired {} from offset {} on with the batches of other replicas",
+              partition.id(),
+              place.path(),
+              place.cut().offset());
+        }
+      }
+    }
+
+    /** A damaged leader and a silent replica together may have a copy later. */
+    private void onNoCopy() {
+      patching.remove(partition);
+      PartitionImage state = partition.image();
+      if (state.hasLeader()
+          && state.leader() != table.brokerId()
+          && (undamaged.contains(state.leader()) || silent.isEmpty())) {
+        failures.onOpeningFailed(
+            partition,
+            new LogCorruptException(
+                "no copy fits %s from offset %s on".formatted(place.path(), place.cut().offset())));
+      }
+    }
+
+    private <T> Consumer<T> whileWanted(Consumer<T> step) {
+      return result -> {
+        if (isWanted(partition)) {
+          step.accept(result);
+        } else {
+          patching.remove(partition);
+        }
+      };
+    }
+  }
+}

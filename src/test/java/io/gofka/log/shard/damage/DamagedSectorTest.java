@@ -1,0 +1,386 @@
+package io.gofka.log.shard.damage;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.log.Batches;
+import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.DivergingShards;
+import io.gofka.log.shard.ManualShardHost;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Brokers are killed, and their only segment, which has no index, loses more than a bit. */
+class DamagedSectorTest {
+  private static final String SEGMENT = LogFiles.segment("t-0", 0);
+  private static final int SECTOR_BYTES = 512;
+  private static final int RECORDS = 60;
+
+  private enum Loss {
+    ZEROED,
+    GARBLED,
+    UNREADABLE
+  }
+
+  private RottingShards shards;
+  private int brokers;
+  private byte[] written;
+
+  private void start(int count) throws IOException {
+    brokers = count;
+    shards = new RottingShards(count, Map.of("internal.segment.bytes", "100000"));
+    for (int broker = 1; broker <= count; broker++) {
+      shards.broker(broker).host().boot("first");
+    }
+    killAll();
+    shards.connect();
+  }
+
+  private void append(int records) throws IOException {
+    shards.append(records);
+    shards.age();
+    written = shards.broker(1).bytes(shards.id);
+  }
+
+  @AfterEach
+  void stop() {
+    shards.cluster.stop();
+  }
+
+  private MemoryDisk disk(int broker) {
+    return shards.broker(broker).disk();
+  }
+
+  private void sync(int broker) throws IOException {
+    DiskTask flush = shards.log(broker).flush();
+    flush.run();
+    flush.done();
+  }
+
+  private void lose(int broker, int sector, Loss loss) {
+    lose(broker, sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES, loss);
+  }
+
+  private void lose(int broker, int from, int to, Loss loss) {
+    byte[] bytes = disk(broker).content(SEGMENT);
+    for (int at = from; at < Math.min(to, bytes.length); at++) {
+      switch (loss) {
+        case ZEROED -> bytes[at] = 0;
+        case GARBLED -> disk(broker).flip(SEGMENT, at, at % Byte.SIZE);
+        case UNREADABLE -> disk(broker).makeUnreadable(SEGMENT, at);
+      }
+    }
+  }
+
+  private void killAll() throws IOException {
+    IntStream.rangeClosed(1, brokers).forEach(shards::isolate);
+    for (int broker = 1; broker <= brokers; broker++) {
+      shards.broker(broker).kill();
+    }
+  }
+
+  private void killAllWithoutALeader() throws IOException {
+    List<Integer> all = List.of(1, 2, 3);
+    shards.cluster.change("t", new PartitionImage(all, all, -1, 2, 100));
+    killAll();
+    shards.connect();
+    shards.cluster.advance(30_000);
+  }
+
+  private LogState state(int broker) {
+    return shards.broker(broker).shard().table().partition(shards.id).orElseThrow().state();
+  }
+
+  private void assertWhole(int... whole) throws IOException {
+    for (int broker : whole) {
+      assertEquals(LogState.SERVING, state(broker), "broker " + broker);
+      assertArrayEquals(written, shards.broker(broker).bytes(shards.id), "broker " + broker);
+      assertEquals(List.of(), DivergingShards.setAside(disk(broker)));
+    }
+  }
+
+  private void giveUpByFile(int broker) throws IOException {
+    disk(broker).write(LogFiles.in("t-0", LogFiles.GIVE_UP), new byte[0]);
+    shards.cluster.advance(20_000);
+    assertEquals(List.of(), disk(broker).files(LogFiles.GIVE_UP));
+  }
+
+  // ---- replicas
+
+  @ParameterizedTest
+  @CsvSource({
+    "ZEROED, false",
+    "ZEROED, true",
+    "GARBLED, false",
+    "UNREADABLE, false",
+    "UNREADABLE, true"
+  })
+  void replicasThatHaveEachLostAnotherSectorLoseNothing(Loss loss, boolean isSynced)
+      throws IOException {
+    start(3);
+    append(RECORDS);
+    for (int broker = 1; broker <= 3; broker++) {
+      if (isSynced) {
+        sync(broker);
+        shards.broker(broker).host().boot("second");
+      }
+      lose(broker, 2 * broker, loss);
+    }
+    lose(1, 0, loss);
+    lose(2, written.length / SECTOR_BYTES, loss);
+    killAllWithoutALeader();
+    assertWhole(1, 2, 3);
+  }
+
+  @Test
+  void patchIsPutTogetherFromSeveralReplicas() throws IOException {
+    start(3);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, 10 * batch, 30 * batch, Loss.ZEROED);
+    lose(2, 20 * batch, 40 * batch, Loss.ZEROED);
+    lose(3, 5 * batch, 20 * batch, Loss.ZEROED);
+    lose(3, 30 * batch, 40 * batch, Loss.ZEROED);
+    killAllWithoutALeader();
+    assertWhole(1, 2, 3);
+  }
+
+  @Test
+  void patchedReplicaKnowsTheTransactionsThatEndedInTheLostSector() throws IOException {
+    start(3);
+    shards.putInTransaction(7, "key");
+    shards.append(8);
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    append(RECORDS);
+    lose(1, 1, Loss.ZEROED);
+    killAllWithoutALeader();
+    assertWhole(1);
+    assertEquals(0, shards.log(1).producers().openTransactions());
+    assertEquals(marker, shards.log(1).segments().get(0).aborted().get(0).lastOffset());
+  }
+
+  @Test
+  void batchesOfAnotherLeaderAreNoPatchAlthoughTheirSizesFit() throws IOException {
+    start(3);
+    shards.append(10);
+    shards.isolate(1);
+    shards.append(20);
+    int batch = shards.batchBytes(0);
+    lose(1, 8 * batch, 14 * batch, Loss.ZEROED);
+    shards.broker(1).kill();
+    shards.cluster.lead("t", 2, 2, 2, 3);
+    shards.cluster.advance(100);
+    shards.append(20);
+    shards.connect();
+    shards.cluster.advance(30_000);
+    assertEquals(Set.of(1, 2, 3), Set.copyOf(shards.cluster.state(shards.id).isr()));
+    shards.cluster.assertEqualLogs(shards.id);
+    assertEquals(List.of("EXPIRING DAMAGED 0-8"), DivergingShards.setAside(disk(1)));
+  }
+
+  @Test
+  void replicasThatHaveLostTheSameSectorWaitForTheOperator() throws IOException {
+    start(3);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    IntStream.rangeClosed(1, 3).forEach(id -> lose(id, 10 * batch, 20 * batch, Loss.GARBLED));
+    killAllWithoutALeader();
+    killAllWithoutALeader();
+    assertEquals(LogState.UNOPENED, state(1));
+    assertArrayEquals(written, disk(1).content(SEGMENT));
+    giveUpByFile(1);
+    assertEquals(10, shards.log(1).logEndOffset());
+    assertEquals(List.of("KEPT BEHIND_DAMAGE 10-60"), DivergingShards.setAside(disk(1)));
+  }
+
+  @Test
+  void replicaCutsWhatAPowerFailureMayHaveTorn() throws IOException {
+    start(3);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, 10 * batch, 20 * batch, Loss.ZEROED);
+    shards.broker(1).host().boot("second");
+    killAll();
+    assertEquals(10, shards.log(1).logEndOffset());
+    assertTrue(shards.log(1).durability().hasCutDamage());
+  }
+
+  // ---- leader epochs
+
+  private void flipLastEpoch(int broker, int bit) {
+    shards.flipBit(
+        broker, RECORDS - 1, RecordBatch.MAGIC_AT - 1 - bit / Byte.SIZE, bit % Byte.SIZE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 10, 30})
+  void lastEpochThatHasNotBegunIsPutRight(int bit) throws IOException {
+    start(3);
+    append(RECORDS);
+    flipLastEpoch(1, bit);
+    killAllWithoutALeader();
+    assertWhole(1);
+    assertEquals(1, shards.log(1).latestEpoch());
+  }
+
+  @Test
+  void lastEpochWithSeveralFalseBitsIsPatched() throws IOException {
+    start(3);
+    append(RECORDS);
+    flipLastEpoch(1, 5);
+    flipLastEpoch(1, 10);
+    killAllWithoutALeader();
+    assertWhole(1);
+  }
+
+  /** The replicas seem to have diverged at that batch, and the followers copy it again. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void falseEpochThatHasBegunCostsNoRecord(int nextLeader) throws IOException {
+    start(3);
+    append(RECORDS);
+    flipLastEpoch(1, 1);
+    List<Integer> all = List.of(1, 2, 3);
+    shards.cluster.change("t", new PartitionImage(all, all, -1, 3, 100));
+    killAll();
+    assertEquals(3, shards.log(1).lastBatchEpoch());
+    shards.cluster.change("t", new PartitionImage(all, List.of(nextLeader), nextLeader, 4, 101));
+    shards.connect();
+    shards.cluster.advance(10_000);
+    assertEquals(Set.copyOf(all), Set.copyOf(shards.cluster.state(shards.id).isr()));
+    shards.cluster.assertEqualLogs(shards.id);
+    byte[] consumed = shards.consume(0).array();
+    consumed[written.length - shards.batchBytes(0) + RecordBatch.MAGIC_AT - 1] = 1;
+    assertArrayEquals(written, consumed);
+  }
+
+  // ---- a partition's only replica
+
+  @ParameterizedTest
+  @CsvSource({"ZEROED, false", "ZEROED, true", "GARBLED, false"})
+  void onlyReplicaLosesJustTheBatchesOfTheSector(Loss loss, boolean isSynced) throws IOException {
+    start(1);
+    append(RECORDS);
+    if (isSynced) {
+      sync(1);
+      shards.broker(1).host().boot("second");
+    }
+    int batch = shards.batchBytes(0);
+    lose(1, 2, loss);
+    int end = (3 * SECTOR_BYTES - 1) / batch + 1;
+    for (int starts = 0; starts < 2; starts++) {
+      killAll();
+      assertEquals(List.of(2 * SECTOR_BYTES / batch + "-" + end), shards.damage(1));
+    }
+    assertEquals(2 * SECTOR_BYTES / batch, shards.consume(0).nextOffset());
+    shards.append(1);
+    shards.cluster.advance(2_000);
+    shards.giveUp(shards.log(1).damage().ranges());
+    shards.cluster.advance(2_000);
+    shards.assertRepaired();
+    assertEquals(RECORDS + 1, shards.consume(0).nextOffset());
+    assertArrayEquals(
+        Arrays.copyOfRange(written, end * batch, written.length),
+        Arrays.copyOf(shards.consume(end).array(), written.length - end * batch));
+  }
+
+  @Test
+  void valueThatLooksLikeTheNextBatchIsNotTakenForIt() throws IOException {
+    start(1);
+    shards.append(2);
+    ByteBuf inner = Batches.plain(ManualShardHost.NOW, "false");
+    new RecordBatch(inner, inner.readerIndex()).assign(3, 1);
+    var outer = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
+    outer.add(ManualShardHost.NOW, Optional.empty(), Optional.of(inner));
+    inner.release();
+    shards.append(outer.build(), Origin.COORDINATOR);
+    append(5);
+    int batch = shards.batchBytes(0);
+    lose(1, batch, 2 * batch + RecordBatch.HEADER_BYTES, Loss.ZEROED);
+    killAll();
+    assertEquals(List.of("1-3"), shards.damage(1));
+    assertArrayEquals(
+        Arrays.copyOfRange(written, written.length - 5 * batch, written.length),
+        shards.consume(3).array());
+  }
+
+  @Test
+  void syncedEndOfTheOnlyReplicaKeepsItsOffsets() throws IOException {
+    start(1);
+    append(RECORDS);
+    sync(1);
+    lose(1, 50 * shards.batchBytes(0), written.length, Loss.ZEROED);
+    killAll();
+    assertEquals(List.of("50-60"), shards.damage(1));
+    assertEquals(RECORDS, shards.log(1).logEndOffset());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ZEROED", "UNREADABLE"})
+  void onlyReplicaDoesNotGuessWhetherATransactionHasEnded(Loss loss) throws IOException {
+    start(1);
+    shards.putInTransaction(7, "key");
+    shards.append(8);
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    append(RECORDS);
+    lose(1, 1, loss);
+    killAll();
+    shards.cluster.advance(30_000);
+    assertFalse(state(1).isReadable());
+    giveUpByFile(1);
+    assertEquals(
+        List.of("KEPT BEHIND_DAMAGE " + shards.log(1).logEndOffset() + "-70"),
+        DivergingShards.setAside(disk(1)));
+    assertEquals(1, shards.log(1).producers().openTransactions());
+  }
+
+  @Test
+  void unreadableSectorOfTheOnlyReplicaIsOverwrittenOnlyOnAnOperatorsWord() throws IOException {
+    start(1);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, 2, Loss.UNREADABLE);
+    killAll();
+    shards.cluster.advance(30_000);
+    assertArrayEquals(written, disk(1).content(SEGMENT));
+    giveUpByFile(1);
+    int end = (3 * SECTOR_BYTES - 1) / batch + 1;
+    assertEquals(List.of(2 * SECTOR_BYTES / batch + "-" + end), shards.damage(1));
+    assertEquals(RECORDS, shards.consume(end).nextOffset());
+  }
+
+  @Test
+  void onlyReplicaSetsAsideWhatFollowsATornWrite() throws IOException {
+    start(1);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, 10 * batch, 20 * batch, Loss.ZEROED);
+    shards.broker(1).host().boot("second");
+    killAll();
+    assertEquals(10, shards.log(1).logEndOffset());
+    assertEquals(List.of("KEPT BEHIND_DAMAGE 10-60"), DivergingShards.setAside(disk(1)));
+  }
+}

@@ -205,9 +205,7 @@ final class LogWriter {
           writes.isEmpty() ? Map.of() : target.write(restore, writes);
       Optional<String> obstacle = Optional.empty();
       for (Log log : asked) {
-        RestoreWrite write = writes.get(log.id);
-        boolean isWaiting =
-            log.isKnown() && !write.batches().isReadable() && write.logStartOffset() == 0;
+        boolean isWaiting = log.state.equals(answers.get(log.id));
         log.state = answers.get(log.id);
         if (!log.isKnown() || isWaiting) {
           String why =

@@ -87,7 +87,7 @@ class ProtectedTopicsIT {
         assertSays(node, "configs set topic shop.orders retention.ms=6m", 1, "7 days to 6 minutes");
         Path file = Files.writeString(files.resolve("c.yaml"), "owns: {topics: [shop.orders]}");
         assertSays(node, "apply " + file + " --delete --yes", 1, WAY_OUT);
-        assertSays(node, "doctor", 0, "The topics that match shop[.].* are protected.");
+        assertSays(node, "doctor", 0, "The pattern shop[.].* protects 1 topic.");
         assertEquals(
             Map.of(ORDERS, 0L, REPARTITION, 1L),
             consumer.beginningOffsets(List.of(ORDERS, REPARTITION)));

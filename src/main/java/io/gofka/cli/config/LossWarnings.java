@@ -3,9 +3,11 @@ package io.gofka.cli.config;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.StandardStreams;
 import io.gofka.client.ConfigResource;
+import io.gofka.common.ProtectionRule;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.loss.LossCheck;
 import io.gofka.tools.loss.Losses;
+import io.gofka.tools.loss.ProtectedTopics;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +43,10 @@ final class LossWarnings {
       Map<String, String> set,
       Set<String> removed)
       throws InterruptedException {
+    if (set.containsKey(ProtectionRule.PROTECTED_PATTERN)) {
+      connection.await(tools.settings().validate(of, set, removed));
+      checkPattern(connection, tools, ProtectedTopics.ruleIn(set).withoutExceptions());
+    }
     Losses losses =
         new LossCheck(tools, connection.timeout())
             .ofSettings(of, set, removed)
@@ -56,6 +62,16 @@ final class LossWarnings {
           "The change is made in %s seconds. Press Ctrl-C to cancel it; --yes skips this wait."
               .formatted(PAUSE.toSeconds()));
       sleeper.sleep(PAUSE.toMillis());
+    }
+  }
+
+  /** A wildcard or a list with commas is a valid regular expression, but protects nothing. */
+  private static void checkPattern(ClientConnection connection, Tools tools, ProtectionRule rule) {
+    if (rule.pattern().isPresent()) {
+      var topics = connection.await(tools.topics().listing()).topics().values();
+      if (ProtectedTopics.among(topics, rule).isEmpty()) {
+        connection.warn(ProtectedTopics.noMatch(rule) + " " + ProtectedTopics.SYNTAX);
+      }
     }
   }
 }

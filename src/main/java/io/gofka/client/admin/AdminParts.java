@@ -8,6 +8,7 @@ public record AdminParts(
     LogDirectories directories,
     ResourceSettings settings,
     TopicCreation creation,
+    TopicDeletion topicDeletion,
     RecordDeletion recordDeletion,
     GroupReader groups,
     CommittedOffsets offsets,

@@ -76,6 +76,7 @@ public final class ClientAdmin implements Admin {
             directories,
             settings,
             creation,
+            topicDeletion,
             recordDeletion,
             groups,
             offsets,

@@ -29,6 +29,11 @@ public final class RecordDeletion {
   private static final String REFUSAL =
       "the topic is protected, mirrored, or has no cleanup.policy with delete. The brokers' setting gofka.topic.policy.unprotected.pattern lifts a protection";
 
+  /**
+   * @param starts the new first offset of each partition that loses records
+   */
+  private record Cut(TopicLayout topic, Map<TopicPartition, Long> starts, long records) {}
+
   private final AdminCalls calls;
 
   RecordDeletion(AdminCalls calls) {
@@ -39,6 +44,21 @@ public final class RecordDeletion {
    * @param partitions empty for all
    */
   public Future<Plan> plan(String topic, Set<Integer> partitions, Position before) {
+    return cut(topic, partitions, before)
+        .map(
+            cut ->
+                new PlannedAction(
+                    calls.cluster().loop(),
+                    "deletes " + Counts.of(cut.records(), "record") + " of " + topic,
+                    () -> delete(cut.topic(), new TreeMap<>(cut.starts()))));
+  }
+
+  /** The number of records that a deletion in all partitions would take. */
+  public Future<Long> count(String topic, Position before) {
+    return cut(topic, Set.of(), before).map(Cut::records);
+  }
+
+  private Future<Cut> cut(String topic, Set<Integer> partitions, Position before) {
     Place place = Place.of(before);
     OffsetLookup lookup = calls.offsets(true);
     return calls
@@ -55,12 +75,12 @@ public final class RecordDeletion {
                       found -> {
                         Map<TopicPartition, Long> targets = found.resultAt(1);
                         TimeAsOffset.refuse(place, targets.values());
-                        return plan(layout, found.resultAt(0), targets);
+                        return cut(layout, found.resultAt(0), targets);
                       });
             });
   }
 
-  private Plan plan(
+  private static Cut cut(
       TopicLayout topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> before) {
     Map<TopicPartition, Long> ends = new TreeMap<>(before);
     ends.entrySet().removeIf(each -> each.getValue() <= starts.get(each.getKey()));
@@ -68,10 +88,7 @@ public final class RecordDeletion {
         ends.entrySet().stream()
             .mapToLong(each -> each.getValue() - starts.get(each.getKey()))
             .sum();
-    return new PlannedAction(
-        calls.cluster().loop(),
-        "deletes " + Counts.of(records, "record") + " of " + topic.name(),
-        () -> delete(topic, new TreeMap<>(ends)));
+    return new Cut(topic, ends, records);
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Plans the deletion of topics. */
-final class TopicDeletion {
+public final class TopicDeletion {
   /** Since this version, a topic can be named by its id. */
   private static final int WITH_IDS = 6;
 
@@ -35,25 +35,33 @@ final class TopicDeletion {
     this.calls = calls;
   }
 
-  /** A partition that can't be asked is deleted too; only its records aren't counted. */
   Future<Plan> plan(String name) {
     return calls
         .topic(name)
         .compose(
-            topic -> {
-              List<TopicPartition> all =
-                  topic.partitions().stream().map(PartitionLayout::partition).toList();
-              return Partial.<OffsetRanges>of(skipped -> calls.ranges(all, false, skipped))
-                  .map(
-                      found ->
-                          new PlannedAction(
-                              calls.cluster().loop(),
-                              sentence(name, all, found.value()),
-                              () -> delete(topic)));
-            });
+            topic ->
+                contents(topic)
+                    .map(
+                        contents ->
+                            new PlannedAction(
+                                calls.cluster().loop(),
+                                "deletes " + name + ": " + contents,
+                                () -> delete(topic))));
   }
 
-  private static String sentence(String name, List<TopicPartition> all, OffsetRanges counted) {
+  /** What the deletion of a topic takes along, in words. */
+  public Future<String> contents(String name) {
+    return calls.topic(name).compose(this::contents);
+  }
+
+  /** A partition that can't be asked is deleted too; only its records aren't counted. */
+  private Future<String> contents(TopicLayout topic) {
+    List<TopicPartition> all = topic.partitions().stream().map(PartitionLayout::partition).toList();
+    return Partial.<OffsetRanges>of(skipped -> calls.ranges(all, false, skipped))
+        .map(found -> inWords(topic.name(), all, found.value()));
+  }
+
+  private static String inWords(String name, List<TopicPartition> all, OffsetRanges counted) {
     List<TopicPartition> unknown =
         all.stream().filter(each -> !counted.ends().containsKey(each)).toList();
     String records = Counts.of(sum(counted.ends()) - sum(counted.starts()), "record");
@@ -63,10 +71,7 @@ final class TopicDeletion {
               + "an unknown number of records in "
               + Fault.names(unknown);
     }
-    return "deletes "
-        + name
-        + ": "
-        + Counts.of(all.size(), "partition")
+    return Counts.of(all.size(), "partition")
         + " with "
         + records
         + StateTopics.contents(name).map(lost -> ", and so all " + lost).orElse("");

@@ -23,8 +23,8 @@ public final class Features {
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
    * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage. 3:
    * only those that mark the bucket, delay its deletions, validate records against schemas, and
-   * know the features of Kafka 4.4. 4: only those that elect leaders by their logs. Levels from 2
-   * on are never lowered.
+   * know the features of Kafka 4.4. 4: only those that elect leaders by their logs, and protect
+   * topics. Levels from 2 on are never lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.

@@ -2,10 +2,10 @@ package io.gofka.metadata.decision;
 
 import static io.gofka.platform.config.ConfigResource.ALL_BROKERS;
 import static io.gofka.platform.config.TopicPolicyKeys.PROTECTED_PATTERN;
-import static io.gofka.platform.config.TopicPolicyKeys.UNPROTECTED_PATTERN;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.SettingValues;
 import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
@@ -14,9 +14,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.MetadataRecord;
@@ -26,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
 /**
  * Keeps clients from deleting protected topics and their records; each check throws {@link
@@ -34,62 +32,34 @@ import java.util.regex.Pattern;
  * controllers agree on it. A mirror isn't a client: a protected topic still follows its source.
  */
 public final class TopicProtection {
-  /** Kafka Streams deletes the records of these topics when it has processed them. */
-  private static final Pattern OF_KAFKA_STREAMS =
-      Pattern.compile(
-          ".+-(repartition|subscription-(registration|response)-topic"
-              + "|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
-
-  /** Ordinary topics may have these endings, too. */
-  private static final Pattern OF_GOFKA_STREAMS =
-      Pattern.compile(
-          ".+[.-](changelog|repartition|requests|answers|subscriptions|(right)?fillstate|queries|streams)");
-
   /** The defaults of topics on a broker, before and after a change. */
   private record Defaults(Map<String, String> before, Map<String, String> after) {}
 
   private final ClusterImage image;
-  private final Optional<NamePattern> included;
-  private final Optional<NamePattern> excluded;
+  private final ProtectionRule rule;
 
   private TopicProtection(ClusterImage image) {
     this.image = image;
-    this.included = pattern(image, PROTECTED_PATTERN);
-    this.excluded = pattern(image, UNPROTECTED_PATTERN);
+    this.rule = ProtectionRule.of(image.overrides(ALL_BROKERS), TopicProtection::compile);
+  }
+
+  private static Optional<Predicate<String>> compile(String pattern) {
+    return PROTECTED_PATTERN.allows(pattern)
+        ? Optional.of(PROTECTED_PATTERN.parse(pattern)::matches)
+        : Optional.empty();
   }
 
   public static TopicProtection in(ClusterImage image) {
     return new TopicProtection(image);
   }
 
-  private static Optional<NamePattern> pattern(ClusterImage image, ConfigKey<NamePattern> key) {
-    return Optional.ofNullable(image.overrides(ALL_BROKERS).get(key.name()))
-        .map(String::trim)
-        .filter(key::allows)
-        .map(key::parse);
-  }
-
   public boolean covers(String topic) {
-    return included.filter(it -> it.matches(topic)).isPresent()
-        && excluded.filter(it -> it.matches(topic)).isEmpty()
-        && !OF_KAFKA_STREAMS.matcher(topic).matches()
-        && !isOfGofkaStreams(topic)
-        && !isUnfinishedRestore(topic);
+    return rule.covers(topic, this::marksApplication) && !isUnfinishedRestore(topic);
   }
 
-  /** Each application has a compacted topic {@code APP.streams} with one partition. */
-  private boolean isOfGofkaStreams(String topic) {
-    if (!OF_GOFKA_STREAMS.matcher(topic).matches()) {
-      return false;
-    }
-    for (int dot = topic.indexOf('.'); dot >= 0; dot = topic.indexOf('.', dot + 1)) {
-      String status = topic.substring(0, dot) + ".streams";
-      if (image.topic(status).filter(it -> it.partitions().size() == 1).isPresent()
-          && "compact".equals(own(status).get(TopicRisk.COMPACTION.setting()))) {
-        return true;
-      }
-    }
-    return false;
+  private boolean marksApplication(String topic) {
+    return image.topic(topic).filter(it -> it.partitions().size() == 1).isPresent()
+        && "compact".equals(own(topic).get(TopicRisk.COMPACTION.setting()));
   }
 
   /** Such a topic is read-only, and belongs to a mirror without a source. */
@@ -104,7 +74,7 @@ public final class TopicProtection {
 
   void checkDeletion(String topic) {
     if (covers(topic)) {
-      throw violation(topic, "it can't be deleted");
+      throw new ApiException(ErrorCode.POLICY_VIOLATION, rule.refusalOfDeletion(topic));
     }
   }
 
@@ -115,7 +85,7 @@ public final class TopicProtection {
   public void check(Alteration alteration, BrokerConfig node) {
     ConfigResource resource = alteration.resource();
     boolean ofTopic = resource.type() == ConfigResource.Type.TOPIC;
-    if (included.isEmpty()
+    if (rule.pattern().isEmpty()
         || (ofTopic
             ? image.topic(resource.name()).isEmpty() || !covers(resource.name())
             : resource.type() != ConfigResource.Type.BROKER)) {
@@ -217,17 +187,6 @@ public final class TopicProtection {
   }
 
   private ApiException violation(String topic, String how) {
-    Map<String, String> rules = image.overrides(ALL_BROKERS);
-    String lifted = rules.get(UNPROTECTED_PATTERN.name());
-    return new ApiException(
-        ErrorCode.POLICY_VIOLATION,
-        "Topic '%s' is protected by %s=%s: %s. To allow that, first run: gofka configs set broker all '%s=%s'"
-            .formatted(
-                topic,
-                PROTECTED_PATTERN.name(),
-                rules.get(PROTECTED_PATTERN.name()),
-                how,
-                UNPROTECTED_PATTERN.name(),
-                (lifted == null ? "" : lifted + "|") + topic.replace(".", "[.]")));
+    return new ApiException(ErrorCode.POLICY_VIOLATION, rule.refusal(topic, how));
   }
 }

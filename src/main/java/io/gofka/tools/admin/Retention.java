@@ -1,6 +1,8 @@
 package io.gofka.tools.admin;
 
 import io.gofka.common.SettingValues;
+import io.gofka.common.TopicRisk;
+import io.gofka.common.TopicRisks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +24,11 @@ public record Retention(SortedMap<String, String> values) {
   private record Source(String name, long factor) {}
 
   /**
-   * @param policy under which the setting deletes records
    * @param sources the first that a broker has counts
    */
-  private record Key(String name, String policy, String byDefault, List<Source> sources) {
-    Key(String name, String policy, String byDefault, String source) {
-      this(name, policy, byDefault, List.of(new Source(source, 1)));
+  private record Key(String name, String byDefault, List<Source> sources) {
+    Key(String name, String byDefault, String source) {
+      this(name, byDefault, List.of(new Source(source, 1)));
     }
   }
 
@@ -36,21 +37,19 @@ public record Retention(SortedMap<String, String> values) {
   private static final String COMPACT = "compact";
   private static final List<Key> KEYS =
       List.of(
-          new Key(POLICY, "", DELETE, "log.cleanup.policy"),
+          new Key(POLICY, DELETE, "log.cleanup.policy"),
           new Key(
               "retention.ms",
-              DELETE,
               "604800000",
               List.of(
                   new Source("log.retention.ms", 1),
                   new Source("log.retention.minutes", 60_000),
                   new Source("log.retention.hours", 3_600_000))),
-          new Key("retention.bytes", DELETE, "-1", "log.retention.bytes"),
-          new Key("delete.retention.ms", COMPACT, "86400000", "log.cleaner.delete.retention.ms"),
-          new Key("min.compaction.lag.ms", COMPACT, "0", "log.cleaner.min.compaction.lag.ms"),
+          new Key("retention.bytes", "-1", "log.retention.bytes"),
+          new Key("delete.retention.ms", "86400000", "log.cleaner.delete.retention.ms"),
+          new Key("min.compaction.lag.ms", "0", "log.cleaner.min.compaction.lag.ms"),
           new Key(
               "max.compaction.lag.ms",
-              COMPACT,
               Long.toString(Long.MAX_VALUE),
               "log.cleaner.max.compaction.lag.ms"));
 
@@ -104,26 +103,7 @@ public record Retention(SortedMap<String, String> values) {
 
   /** The first setting by which this deletes records that the other keeps; empty if none does. */
   public Optional<String> deletesMoreThan(Retention other) {
-    return moreBy(DELETE, other).or(() -> moreBy(COMPACT, other));
-  }
-
-  private Optional<String> moreBy(String policy, Retention other) {
-    if (!values.get(POLICY).contains(policy)) {
-      return Optional.empty();
-    }
-    if (!other.values.get(POLICY).contains(policy)) {
-      return Optional.of(POLICY);
-    }
-    return KEYS.stream()
-        .filter(key -> key.policy().equals(policy))
-        .map(Key::name)
-        .filter(name -> limit(name) < other.limit(name))
-        .findFirst();
-  }
-
-  private long limit(String name) {
-    long number = Long.parseLong(values.get(name));
-    return number < 0 ? Long.MAX_VALUE : number;
+    return TopicRisks.between(other.values, values).stream().map(TopicRisk::setting).findFirst();
   }
 
   /** The name of a topic's setting among the settings of a broker, such as log.retention.ms. */

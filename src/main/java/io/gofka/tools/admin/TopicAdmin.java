@@ -50,6 +50,16 @@ public final class TopicAdmin {
     return loop.uni(() -> parts.recordDeletion().plan(topic, partitions, before));
   }
 
+  /** The number of records that {@link Admin#planDeleteRecords} names. */
+  public Uni<Long> recordsBefore(String topic, Position before) {
+    return loop.uni(() -> parts.recordDeletion().count(topic, before));
+  }
+
+  /** The partitions and records that {@link Admin#planDeleteTopic} names, in words. */
+  public Uni<String> contents(String topic) {
+    return loop.uni(() -> parts.topicDeletion().contents(topic));
+  }
+
   public Uni<List<TopicSettings>> settings(List<String> names) {
     return loop.uni(() -> parts.settings().ofTopics(names));
   }

@@ -1,8 +1,7 @@
 package io.gofka.tools.clusterfile;
 
-import java.util.ArrayList;
+import io.gofka.common.StreamsTopics;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,19 +19,6 @@ public final class ManagedElsewhere {
           "__cluster_metadata",
           "__remote_log_metadata",
           SCHEMAS_TOPIC);
-
-  /** A foreign-key join has topics with the join's name, or else with a generated name. */
-  private static final Pattern STREAMS_TOPIC =
-      Pattern.compile(
-          ".*[.-](changelog|repartition|subscription-(registration|response)-topic"
-              + "|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
-
-  /** Ordinary topics may have these endings, too. */
-  private static final Pattern GOFKA_STREAMS_TOPIC =
-      Pattern.compile(".*[.-](requests|answers|subscriptions|(right)?fillstate|queries|streams)");
-
-  /** Each application of Gofka Streams has a topic of its name with this ending. */
-  private static final String APPLICATION_TOPIC = ".streams";
 
   private static final Pattern MIRROR_MAKER_TOPIC =
       Pattern.compile("heartbeats|.*\\.checkpoints\\.internal|.*mm2-.*[.-]internal");
@@ -79,23 +65,12 @@ public final class ManagedElsewhere {
   /**
    * Whether a topic may be internal to a tool or to a Streams application. No prefix owns it.
    *
-   * @param topics must have the topic's {@link #applicationMarkers} that exist
+   * @param topics must have the topic's {@link StreamsTopics#markersByEnding} that exist
    */
   public static boolean isApplicationTopic(String topic, Collection<String> topics) {
     return topic.startsWith("__")
-        || STREAMS_TOPIC.matcher(topic).matches()
-        || applicationMarkers(topic).stream().anyMatch(topics::contains);
-  }
-
-  /** If any of the returned topics exists, this topic belongs to Gofka Streams. */
-  public static List<String> applicationMarkers(String topic) {
-    List<String> markers = new ArrayList<>();
-    if (GOFKA_STREAMS_TOPIC.matcher(topic).matches()) {
-      for (int dot = topic.indexOf('.'); dot >= 0; dot = topic.indexOf('.', dot + 1)) {
-        markers.add(topic.substring(0, dot) + APPLICATION_TOPIC);
-      }
-    }
-    return markers;
+        || StreamsTopics.hasTypicalEnding(topic)
+        || StreamsTopics.markersByEnding(topic).stream().anyMatch(topics::contains);
   }
 
   /** A reassignment sets these settings for as long as it runs. */

@@ -91,21 +91,9 @@ public final class LossCheck {
         .orElse(true);
   }
 
-  /** The number of a topic's records, in words. */
+  /** What the deletion of a topic takes along, in words. */
   public Uni<String> ofDeletion(String topic) {
-    return limited(
-            tools
-                .topicChecks()
-                .lookUp(List.of(topic))
-                .map(found -> partitions(found.topics().get(topic)))
-                .chain(all -> excesses.all(all).map(found -> count(all, found))))
-        .map(
-            it ->
-                Counts.of(it.total(), "record")
-                    + (it.uncounted() == 0
-                        ? ""
-                        : "; those of %s can't be counted"
-                            .formatted(Counts.of(it.uncounted(), "partition"))))
+    return limited(tools.topics().contents(topic))
         .onFailure()
         .recoverWithItem("they can't be counted");
   }

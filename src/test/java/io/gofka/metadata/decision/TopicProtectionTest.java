@@ -183,11 +183,27 @@ class TopicProtectionTest {
     given(ALL_BROKERS, WAY_OUT);
     TopicProtection protection = TopicProtection.in(controller.image);
     for (String name :
-        List.of("k-by-user-repartition", "app.streams", "app.a.repartition", "app.a.changelog")) {
+        List.of(
+            "k-by-user-repartition",
+            "app.streams",
+            "app.a.repartition",
+            "app.a.changelog",
+            "app.queries",
+            "app.a.requests",
+            "app.a.waiting.changelog",
+            "app.a-rightfillstate")) {
       assertFalse(protection.covers(name), name);
     }
     for (String name :
-        List.of("k-sums-changelog", "video.streams", "video.requests", "app.orders", "_schemas")) {
+        List.of(
+            "k-sums-changelog",
+            "video.streams",
+            "video.requests",
+            "app.orders",
+            "app.subscriptions",
+            "app.refund-requests",
+            "app.video.streams",
+            "_schemas")) {
       assertTrue(protection.covers(name), name);
     }
   }

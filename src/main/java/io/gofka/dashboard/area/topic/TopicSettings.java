@@ -13,13 +13,12 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
-import io.smallrye.mutiny.Uni;
+import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Shows and changes the settings of topics. */
 final class TopicSettings {
@@ -125,19 +124,7 @@ final class TopicSettings {
         .ask(
             asked.caller(),
             "The records of " + topic + " can't be counted.",
-            gofka ->
-                Uni.combine()
-                    .all()
-                    .unis(
-                        gofka.admin().offsets(topic, Position.earliest()),
-                        gofka.admin().offsets(topic, Position.ago(age)))
-                    .with(TopicSettings::between))
+            gofka -> Tools.of(gofka).topics().recordsBefore(topic, Position.ago(age)))
         .map(records -> new JsonObject().put("records", records));
-  }
-
-  private static long between(Map<Integer, Long> from, Map<Integer, Long> to) {
-    return to.entrySet().stream()
-        .mapToLong(each -> Math.max(0, each.getValue() - from.getOrDefault(each.getKey(), 0L)))
-        .sum();
   }
 }

@@ -4,12 +4,14 @@ import static io.gofka.tools.clusterfile.apply.Answers.await;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import io.gofka.schema.Registry;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.clusterfile.Problem;
 import io.gofka.tools.clusterfile.Settings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
+import io.gofka.tools.loss.ProtectedTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ final class PlanChecks {
   private final List<Problem> problems = new ArrayList<>();
   private final Map<String, String> passwords = new HashMap<>();
   private SchemaChecks schemas;
+  private ProtectionRule protection;
 
   PlanChecks(Tools tools, Supplier<Registry> registry, UnaryOperator<String> references) {
     this.tools = tools;
@@ -58,6 +61,8 @@ final class PlanChecks {
                   tools
                       .settings()
                       .validate(Operations.resource(change), alter.set(), alter.removed())));
+    } else if (operation instanceof Operation.DeleteTopic) {
+      ask(change, () -> checkProtection(change));
     } else if (operation instanceof Operation.AlterQuota alter && !alter.set().limits().isEmpty()) {
       ask(
           alter.declared(),
@@ -85,6 +90,17 @@ final class PlanChecks {
           || layout.partitions().size() != count) {
         throw refused;
       }
+    }
+  }
+
+  /** A user who may not read the rule learns of it when the cluster refuses the deletion. */
+  private void checkProtection(Change deletion) {
+    if (protection == null) {
+      protection = ProtectionRule.NONE;
+      Answers.tolerateRefusal(() -> protection = await(ProtectedTopics.rule(tools)), why -> {});
+    }
+    if (await(ProtectedTopics.includes(tools, protection, deletion.name()))) {
+      problems.add(new Problem(deletion.line(), protection.refusalOfDeletion(deletion.name())));
     }
   }
 

@@ -11,6 +11,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
+import io.gofka.common.StreamsTopics;
 import io.gofka.common.TopicPartition;
 import io.gofka.schema.Registry;
 import io.gofka.tools.admin.Acl;
@@ -185,7 +186,7 @@ final class StateReader {
       named.addAll(
           found.keySet().stream()
               .filter(name -> !named.contains(name))
-              .flatMap(name -> ManagedElsewhere.applicationMarkers(name).stream())
+              .flatMap(name -> StreamsTopics.markersByEnding(name).stream())
               .filter(name -> name.length() <= TopicNames.MAX_LENGTH)
               .filter(name -> !file.owns().covers(Kind.TOPICS, name))
               .toList());

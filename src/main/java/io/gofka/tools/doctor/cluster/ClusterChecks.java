@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 
 /** All checks of a cluster. */
 public final class ClusterChecks {
-  static final String PROTECTED_PATTERN = "gofka.topic.policy.protected.pattern";
-
   private ClusterChecks() {}
 
   public static List<Finding> of(ClusterFacts facts) {
@@ -31,7 +29,7 @@ public final class ClusterChecks {
             transactions(facts),
             NodeChecks.versions(facts),
             AccessChecks.access(facts),
-            protection(facts))
+            ProtectionCheck.of(facts))
         .flatMap(List::stream)
         .toList();
   }
@@ -39,25 +37,6 @@ public final class ClusterChecks {
   /** For a cluster that the client doesn't get into. */
   public static List<Finding> skipped() {
     return Stream.of(Check.values()).filter(Check::isOfCluster).map(Finding::skipped).toList();
-  }
-
-  /** Protection is a choice, so its lack is no warning. */
-  private static List<Finding> protection(ClusterFacts facts) {
-    Verdict verdict = new Verdict(Check.PROTECTION);
-    if (facts
-        .nodes()
-        .items()
-        .isEmpty()) { // Apache Kafka has neither the descriptions nor the rule.
-      facts.nodes().gaps().forEach(verdict::gap);
-    }
-    return verdict.orPassed(
-        verdict.use(facts.shared()).stream()
-            .flatMap(it -> it.protectedPattern().stream())
-            .map(pattern -> "The topics that match " + pattern + " are protected.")
-            .findAny()
-            .orElse(
-                "No topic is protected against deletion. In production, set %s for all brokers."
-                    .formatted(PROTECTED_PATTERN)));
   }
 
   private static List<Finding> transactions(ClusterFacts facts) {

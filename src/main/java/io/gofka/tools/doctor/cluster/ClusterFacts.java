@@ -3,6 +3,7 @@ package io.gofka.tools.doctor.cluster;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What a cluster has told about itself.
@@ -47,7 +47,7 @@ public record ClusterFacts(
     Known<DescribedNode> nodes,
     Known<AccessRules> accessRules) {
   /** Settings of all brokers. */
-  public record SharedSettings(boolean recoveryHold, Optional<String> protectedPattern) {}
+  public record SharedSettings(boolean recoveryHold, ProtectionRule protection) {}
 
   /** The settings of a topic that decide whether acknowledged records can be lost. */
   public record TopicRules(String topic, int minInsyncReplicas, boolean electsUncleanly) {}

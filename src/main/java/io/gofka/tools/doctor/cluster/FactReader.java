@@ -13,6 +13,7 @@ import io.gofka.client.value.NamedResource;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeConfigsRequest;
 import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
@@ -39,6 +40,7 @@ import io.gofka.tools.doctor.cluster.ClusterFacts.SharedSettings;
 import io.gofka.tools.doctor.cluster.ClusterFacts.TopicRules;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.ElectionAdmin;
+import io.gofka.tools.loss.ProtectedTopics;
 import io.gofka.tools.scrub.BrokerDamage;
 import io.gofka.tools.scrub.ScrubAdmin;
 import io.smallrye.mutiny.Multi;
@@ -53,6 +55,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Asks a cluster for its {@link ClusterFacts}. A question that fails leaves a gap in them. */
 public final class FactReader {
@@ -317,7 +320,9 @@ public final class FactReader {
         new DescribeConfigsResource()
             .resourceType(NamedResource.Kind.BROKER.code())
             .resourceName("")
-            .configurationKeys(List.of(DiskChecks.RECOVERY_HOLD, ClusterChecks.PROTECTED_PATTERN));
+            .configurationKeys(
+                Stream.concat(Stream.of(DiskChecks.RECOVERY_HOLD), ProtectionRule.SETTINGS.stream())
+                    .toList());
     var call = Call.of(new DescribeConfigsRequest().resources(List.of(allBrokers)));
     return known(
         "The settings of all brokers",
@@ -330,8 +335,7 @@ public final class FactReader {
     Map<String, String> values = new HashMap<>();
     result.configs().forEach(config -> values.put(config.name(), config.value()));
     return new SharedSettings(
-        Boolean.parseBoolean(values.get(DiskChecks.RECOVERY_HOLD)),
-        Optional.ofNullable(values.get(ClusterChecks.PROTECTED_PATTERN)));
+        Boolean.parseBoolean(values.get(DiskChecks.RECOVERY_HOLD)), ProtectedTopics.ruleIn(values));
   }
 
   private Uni<Known<OpenTransaction>> transactions(Known<TopicLayout> topics) {

@@ -8,6 +8,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeDamageResponse;
 import io.gofka.protocol.message.DescribeDamageResponse.ListedRange;
@@ -99,7 +100,7 @@ class ClusterChecksTest {
             Known.all(directories),
             Known.all(List.of()),
             Known.all(List.of(BrokerDamage.of(1, damage))),
-            Known.all(List.of(new ClusterFacts.SharedSettings(false, Optional.empty()))),
+            Known.all(List.of(new ClusterFacts.SharedSettings(false, ProtectionRule.NONE))),
             Known.all(transactions),
             Known.all(nodes),
             Known.all(List.of())));

@@ -1,0 +1,80 @@
+package io.gofka.common;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Says which topics are protected. Nodes refuse by this rule, and tools predict by it. */
+public final class ProtectionRule {
+  public static final String PROTECTED_PATTERN = "gofka.topic.policy.protected.pattern";
+  public static final String UNPROTECTED_PATTERN = "gofka.topic.policy.unprotected.pattern";
+
+  /** The settings that make up the rule. */
+  public static final List<String> SETTINGS = List.of(PROTECTED_PATTERN, UNPROTECTED_PATTERN);
+
+  /** Protects no topic. */
+  public static final ProtectionRule NONE = new ProtectionRule(Optional.empty(), Optional.empty());
+
+  private record Names(String pattern, Predicate<String> matcher) {}
+
+  private final Optional<Names> included;
+  private final Optional<Names> excluded;
+
+  private ProtectionRule(Optional<Names> included, Optional<Names> excluded) {
+    this.included = included;
+    this.excluded = excluded;
+  }
+
+  /**
+   * @param settings the values that are set for all brokers
+   * @param compiler gives the test for whole names; empty for a pattern that isn't valid
+   */
+  public static ProtectionRule of(
+      Map<String, String> settings, Function<String, Optional<Predicate<String>>> compiler) {
+    Function<String, Optional<Names>> read =
+        name ->
+            Optional.ofNullable(settings.get(name))
+                .map(String::trim)
+                .flatMap(text -> compiler.apply(text).map(test -> new Names(text, test)));
+    return new ProtectionRule(read.apply(PROTECTED_PATTERN), read.apply(UNPROTECTED_PATTERN));
+  }
+
+  /** Empty if the cluster protects no topics. */
+  public Optional<String> pattern() {
+    return included.map(Names::pattern);
+  }
+
+  /** The rule as it would be if no protection were lifted. */
+  public ProtectionRule withoutExceptions() {
+    return new ProtectionRule(included, Optional.empty());
+  }
+
+  /**
+   * @param isMarker whether the topic of a name marks an application; see {@link StreamsTopics}
+   */
+  public boolean covers(String topic, Predicate<String> isMarker) {
+    return included.filter(it -> it.matcher().test(topic)).isPresent()
+        && excluded.filter(it -> it.matcher().test(topic)).isEmpty()
+        && !StreamsTopics.isEmptiedByKafkaStreams(topic)
+        && StreamsTopics.markers(topic).stream().noneMatch(isMarker);
+  }
+
+  /** The message that refuses the deletion of a topic. */
+  public String refusalOfDeletion(String topic) {
+    return refusal(topic, "it can't be deleted");
+  }
+
+  /** The message that refuses a change of a topic, with the way out. */
+  public String refusal(String topic, String how) {
+    return "Topic '%s' is protected by %s=%s: %s. To allow that, first run: gofka configs set broker all '%s=%s'"
+        .formatted(
+            topic,
+            PROTECTED_PATTERN,
+            pattern().orElseThrow(),
+            how,
+            UNPROTECTED_PATTERN,
+            excluded.map(it -> it.pattern() + "|").orElse("") + topic.replace(".", "[.]"));
+  }
+}

@@ -1,0 +1,83 @@
+package io.gofka.cli.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What commands say about protected topics before the cluster refuses anything. */
+@InCi
+class ProtectionInCommandsTest {
+  private static final String RULE = "gofka.topic.policy.protected.pattern";
+  private static final String WAY_OUT = "gofka.topic.policy.unprotected.pattern";
+
+  @RegisterExtension static final TestNode NODE = TestNode.inMemory();
+
+  @TempDir Path files;
+
+  /** Returns the standard output and the standard error. */
+  @CanIgnoreReturnValue
+  private static String gofka(int exitCode, String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    String all = line + " --timeout 600 -b " + NODE.address();
+    assertEquals(exitCode, calls.run(List.of(all.split(" ", -1))), calls.err::toString);
+    return calls.out + "" + calls.err;
+  }
+
+  private static void assertHas(String part, String text) {
+    assertTrue(text.contains(part), text);
+  }
+
+  @AfterEach
+  void endTheProtection() {
+    gofka(0, "configs unset broker all " + RULE + " " + WAY_OUT);
+  }
+
+  @Test
+  void applyChangesNothingIfItWouldDeleteAProtectedTopic() throws Exception {
+    gofka(0, "topics create pay.old");
+    gofka(0, "topics create pay.streams --partitions 1 --config cleanup.policy=compact");
+    gofka(0, "configs set broker all " + RULE + "=pay[.].*");
+    Path file =
+        Files.writeString(
+            files.resolve("cluster.yaml"),
+            "owns: {topics: [pay.old, pay.streams]}\ntopics: {pay.new: {}}");
+    String refusal = gofka(1, "apply " + file + " --delete --yes");
+    assertFalse(gofka(0, "topics").contains("pay.new"));
+    assertHas("Topic 'pay.old' is protected", refusal);
+    assertHas(WAY_OUT + "=pay[.]old", gofka(1, "apply " + file + " --delete --dry-run"));
+
+    gofka(0, "configs set broker all " + WAY_OUT + "=pay[.]old");
+    gofka(0, "apply " + file + " --delete --yes");
+  }
+
+  @Test
+  void patternThatProtectsNoTopicGetsAWarning() {
+    gofka(0, "topics create shop.orders");
+    String warning = "=shop* protects no topic";
+    assertHas(warning, gofka(0, "configs set broker all " + RULE + "=shop*"));
+    assertHas(warning, gofka(0, "doctor"));
+    assertFalse(gofka(0, "configs set broker all " + RULE + "=shop.*").contains("Warning"));
+  }
+
+  @Test
+  void doctorNamesTheTopicsWhoseProtectionIsLifted() {
+    gofka(0, "topics create mail.in");
+    gofka(0, "topics create mail.out");
+    gofka(0, "configs set broker all " + RULE + "=mail.* " + WAY_OUT + "=mail.in");
+    String found = gofka(0, "doctor").replaceAll("\\s+", " ");
+    assertHas("The pattern mail.* protects 1 topic.", found);
+    assertHas(WAY_OUT + " lifts the protection of mail.in.", found);
+  }
+}

@@ -2,11 +2,13 @@ package io.gofka.cli.config;
 
 import io.gofka.cli.text.SettingText;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.ConfigResource;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Setting.Source;
 import io.gofka.client.admin.DescribedSetting;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.SimilarName;
+import io.gofka.platform.config.BrokerConfigs;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -64,6 +66,12 @@ record SettingReport(String owner, Map<String, DescribedSetting> settings) {
 
   private void check(String name) {
     if (!settings.containsKey(name)) {
+      // The cluster lists only the values that are set for all brokers, so this is no typo.
+      if (owner.equals(ConfigResource.allBrokers().toString())
+          && BrokerConfigs.KEYS.find(name).isPresent()) {
+        throw new GofkaException.Refused(
+            "'%s' isn't set for all brokers".formatted(name), ErrorCode.INVALID_CONFIG.toString());
+      }
       List<String> meant = SimilarName.ofSetting(settings.keySet(), name);
       throw new GofkaException.Refused(
           "There is no setting '%s' for %s; %s"

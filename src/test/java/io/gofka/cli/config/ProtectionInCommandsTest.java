@@ -41,7 +41,17 @@ class ProtectionInCommandsTest {
 
   @AfterEach
   void endTheProtection() {
+    gofka(0, "configs set broker all " + RULE + "=none " + WAY_OUT + "=none");
     gofka(0, "configs unset broker all " + RULE + " " + WAY_OUT);
+  }
+
+  @Test
+  void liftThatHasEndedIsNotTakenForATypoOfTheRule() {
+    gofka(0, "configs set broker all " + RULE + "=none " + WAY_OUT + "=none");
+    gofka(0, "configs unset broker all " + WAY_OUT);
+    assertEquals(
+        "'" + WAY_OUT + "' isn't set for all brokers",
+        gofka(1, "configs unset broker all " + WAY_OUT).strip());
   }
 
   @Test

@@ -26,6 +26,13 @@ public final class BackupException extends RuntimeException {
     this.kind = kind;
   }
 
+  /** For an object that would fill the heap. */
+  public static BackupException tooLarge(String key) {
+    return new BackupException(
+        Kind.BACKUP_DAMAGED,
+        key + " is damaged, or too large for this heap. Set a larger -Xmx in GOFKA_OPTS.");
+  }
+
   public Kind kind() {
     return kind;
   }

@@ -32,6 +32,7 @@ final class BackupFixture {
   final SimulatedCluster cluster;
   final MemoryBucket bucket;
   final Storage storage;
+  OptionalLong keepMs = OptionalLong.of(KEEP_MS);
 
   BackupFixture(long seed) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -71,7 +72,7 @@ final class BackupFixture {
         new MirrorImage("backup", "", clusterId, ".*", "", ".*", Set.of(), Map.of(), false, 0, 0);
     try {
       return new Round(
-              backup, cluster, new Round.Options(selection, KEEP_MS, isFull), random, Progress.NONE)
+              backup, cluster, new Round.Options(selection, keepMs, isFull), random, Progress.NONE)
           .run();
     } finally {
       cluster.endCommand();
@@ -80,7 +81,7 @@ final class BackupFixture {
 
   Cleanup.Deleted expire() {
     try {
-      return new Cleanup(new Backup(storage)).expire(KEEP_MS, cluster.timestampMs());
+      return new Cleanup(storage).expire(KEEP_MS, cluster.timestampMs());
     } finally {
       cluster.endCommand();
     }

@@ -2,6 +2,7 @@ package io.gofka.backup;
 
 import static io.gofka.backup.BackupFixture.DAY_MS;
 import static io.gofka.backup.BackupFixture.HOUR_MS;
+import static io.gofka.backup.BackupFixture.KEEP_MS;
 import static io.gofka.backup.restore.Selection.EVERYTHING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,7 +19,12 @@ import io.gofka.backup.store.Cleanup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.plan.GroupView;
+import io.gofka.platform.bucket.Bucket;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +35,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -268,19 +275,159 @@ class BackupTest {
   void deletedTopicComesFromItsLastPointUntilItIsForgotten() {
     PointName last = roundWithNewRecords().name();
     assertRefused(
-        Kind.REFUSED,
-        "newest point has",
-        () -> new Cleanup(new Backup(fixture.storage)).planToForget("plain"));
+        Kind.REFUSED, "newest point has", () -> new Cleanup(fixture.storage).planToForget("plain"));
     cluster.topics.remove("plain");
     var unused = fixture.round();
     assertEquals(last, fixture.plan(fixture.target(), topic("plain")).point());
 
-    new Cleanup(new Backup(fixture.storage)).forget("plain");
+    new Cleanup(fixture.storage).forget("plain");
     assertEquals(List.of(), packs());
     assertRefused(
         Kind.BACKUP_NOT_FOUND,
         "no topic 'plain'",
         () -> fixture.plan(fixture.target(), topic("plain")));
     fixture.restore(fixture.target(), BackupFixture.at(last));
+  }
+
+  @Test
+  void longRoundKeepsThePacksOfPointsThatWereWrittenMeanwhile() {
+    roundWithNewRecords();
+    roundWithNewRecords();
+    cluster.pass(10 * DAY_MS);
+    var slow = new Backup(fixture.storage);
+    PointName other = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true).name();
+    cluster.pass(2 * DAY_MS);
+    var unused = fixture.round(slow, SimulatedCluster.ID, false);
+
+    assertEquals(1, fixture.expire().points());
+    fixture.restore(fixture.target(), BackupFixture.at(other));
+  }
+
+  @Test
+  void roundWithoutKeepTakesTheTimeOfTheLastRound() {
+    fixture.keepMs = OptionalLong.empty();
+    assertEquals(7 * DAY_MS, roundWithNewRecords().point().keepMs());
+    fixture.keepMs = OptionalLong.of(90 * DAY_MS);
+    roundWithNewRecords();
+    fixture.keepMs = OptionalLong.empty();
+    Point full = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true).point();
+    assertEquals(90 * DAY_MS, full.keepMs());
+  }
+
+  @Test
+  void clockThatIsAheadOfTheBucketExpiresNothing() {
+    roundWithNewRecords();
+    roundWithNewRecords();
+    List<String> before = fixture.bucket.keys();
+    var unused = new Cleanup(fixture.storage).expire(KEEP_MS, cluster.timestampMs() + 30 * DAY_MS);
+    assertEquals(before, fixture.bucket.keys());
+  }
+
+  @Test
+  void topicThatIsCopiedAgainWhileTheUserConfirmsIsNotForgotten() {
+    roundWithNewRecords();
+    List<SimulatedSource> logs = cluster.topics.remove("plain");
+    var unused = fixture.round();
+    var cleanup = new Cleanup(fixture.storage);
+    assertEquals(1, cleanup.planToForget("plain").points());
+    cluster.topics.put("plain", logs);
+    PointName again = roundWithNewRecords().name();
+    List<String> before = packs();
+
+    assertRefused(Kind.REFUSED, "newest point has", () -> cleanup.forget("plain"));
+    fixture.bucket.delete(again.key());
+    assertRefused(Kind.REFUSED, "is copying topic 'plain'", () -> cleanup.forget("plain"));
+    assertEquals(before, packs());
+  }
+
+  @Test
+  void roundNoticesAMissingPackWithinAnHourAndCopiesTheTopicAgain() {
+    roundWithNewRecords();
+    fixture.bucket.delete(packs().get(0));
+    List<String> warnings = roundWithNewRecords().point().warnings();
+
+    SimulatedTarget target = fixture.target();
+    fixture.restore(target, EVERYTHING);
+    assertEquals(plain.logEndOffset(), target.topics.get("plain").logs.get(0).end);
+    assertTrue(
+        warnings.toString().contains(".pack is missing. It was copied again"), "" + warnings);
+  }
+
+  @Test
+  void planNamesTheLastPointBeforeATopicWasCreatedAgain() {
+    IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
+    PointName last = roundWithNewRecords().name();
+    cluster.topics.remove("plain");
+    var unused = fixture.round();
+    cluster.topics.put("plain", List.of(new SimulatedSource(fixture.random, new UUID(9, 9))));
+    IntStream.range(0, 4).forEach(i -> roundWithNewRecords());
+
+    assertNote("'plain' was created again. For the earlier topic, use --at " + time(last) + ".");
+  }
+
+  @Test
+  void planNamesTheLastPointBeforeARetentionWasShortened() {
+    IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
+    PointName last = roundWithNewRecords().name();
+    assertEquals(1, fixture.plan(fixture.target(), topic("plain")).notes().size());
+    cluster.retentionMs = 360_000;
+    IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
+
+    assertNote(
+        "'plain' had retention.ms=604800000 before, and has 360000 in this point, which also deletes restored records. For the earlier setting and records, use --at "
+            + time(last)
+            + ".");
+  }
+
+  private void assertNote(String note) {
+    List<String> notes = fixture.plan(fixture.target(), topic("plain")).notes();
+    assertTrue(notes.contains(note), notes.toString());
+  }
+
+  private static Instant time(PointName point) {
+    return Instant.ofEpochMilli(point.timestampMs());
+  }
+
+  @Test
+  void planNamesTopicsThatGetFewerReplicas() {
+    roundWithNewRecords();
+    SimulatedTarget target = fixture.target();
+    target.brokers = 1;
+    assertEquals(
+        "The cluster has only 1 broker, so these topics get fewer replicas than they had: plain.",
+        fixture.plan(target, topic("plain")).notes().get(0));
+  }
+
+  @Test
+  void damagedPointNamesTheLastPointBefore() {
+    PointName good = roundWithNewRecords().name();
+    fixture.bucket.put(roundWithNewRecords().name().key(), new byte[40]);
+    assertRefused(
+        Kind.BACKUP_DAMAGED,
+        "For the point before, use --at " + time(good),
+        () -> fixture.plan(fixture.target(), EVERYTHING));
+  }
+
+  @Test
+  void objectsThatWouldFillTheHeapAreRefused() throws IOException {
+    String key = roundWithNewRecords().name().key();
+    var huge = new Bucket.Entry(key, 3L << 40, 0);
+    assertRefused(Kind.BACKUP_DAMAGED, "-Xmx", () -> fixture.storage.get(huge));
+
+    // The point's first string is a run of zeros, which zlib makes a thousand times smaller.
+    var object = new ByteArrayOutputStream();
+    object.write(fixture.bucket.bytes(key), 0, 14 + key.length());
+    try (var out = new DataOutputStream(new DeflaterOutputStream(object))) {
+      out.writeInt(Integer.MAX_VALUE);
+      byte[] zeros = new byte[1 << 20];
+      for (long bytes = 0; bytes <= Runtime.getRuntime().maxMemory() / 8; bytes += zeros.length) {
+        out.write(zeros);
+      }
+    }
+    var crc = new CRC32C();
+    crc.update(object.toByteArray());
+    new DataOutputStream(object).writeInt((int) crc.getValue());
+    fixture.bucket.put(key, object.toByteArray());
+    assertRefused(Kind.BACKUP_DAMAGED, "-Xmx", () -> fixture.plan(fixture.target(), EVERYTHING));
   }
 }

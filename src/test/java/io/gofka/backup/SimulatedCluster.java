@@ -57,6 +57,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
 
   final Map<TopicPartition, GroupView.Offset> offsets = new TreeMap<>();
   final Set<String> forbidden = new HashSet<>();
+  long retentionMs = 604_800_000;
   boolean isFaulty;
   boolean isBusy;
 
@@ -220,7 +221,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
                       "cleanup.policy",
                       name.equals("table") ? "compact" : "delete",
                       "retention.ms",
-                      "604800000",
+                      "" + retentionMs,
                       "delete.retention.ms",
                       "" + DELETE_RETENTION_MS,
                       "flush.ms",

@@ -61,6 +61,7 @@ final class SimulatedTarget implements RestoreTarget {
   final Map<String, Topic> topics = new TreeMap<>();
   final Map<String, Map<TopicPartition, GroupView.Offset>> groups = new TreeMap<>();
   final Set<String> groupsWithMembers = new HashSet<>();
+  int brokers = 3;
   boolean isFaulty;
 
   /** The command is killed at this write, counted from 1. */
@@ -91,6 +92,11 @@ final class SimulatedTarget implements RestoreTarget {
   @Override
   public String clusterId() {
     return "target";
+  }
+
+  @Override
+  public int brokerCount() {
+    return brokers;
   }
 
   @Override

@@ -49,6 +49,7 @@ class StoredBackupTest {
 
     Point first = backup.read(backup.names().first());
     assertEquals("Bf1O1x4gT-C99Am6JoBSog", first.clusterId());
+    assertEquals(7 * BackupFixture.DAY_MS, first.keepMs());
     assertEquals(3, first.topic("orders").orElseThrow().offsetCount());
     assertTrue(first.clusterFile().contains("principal: User:saver"));
   }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * A cluster after a round.
  *
  * @param beganMs wall clock: a complete point has what the cluster had at this time
+ * @param keepMs for how long the round has kept points
  * @param topics ordered by name
  * @param groupsProblem why groups are missing; empty if none is
  * @param clusterFile ACLs, quotas, user groups and groups' settings; empty if they can't be read
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 public record Point(
     String clusterId,
     long beganMs,
+    long keepMs,
     List<SavedTopic> topics,
     String groupsProblem,
     Map<String, Map<TopicPartition, GroupView.Offset>> groups,
@@ -55,6 +57,7 @@ public record Point(
           }
         });
     var others = topics.stream().filter(it -> !it.name().equals(topic)).toList();
-    return new Point(clusterId, beganMs, others, groupsProblem, rest, clusterFile, warnings);
+    return new Point(
+        clusterId, beganMs, keepMs, others, groupsProblem, rest, clusterFile, warnings);
   }
 }

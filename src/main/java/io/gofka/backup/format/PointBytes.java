@@ -2,6 +2,7 @@ package io.gofka.backup.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.backup.BackupException;
 import io.gofka.backup.format.SavedPartition.Mark;
 import io.gofka.backup.format.SavedTopic.Chain;
 import io.gofka.common.TopicPartition;
@@ -40,6 +41,9 @@ public final class PointBytes {
     T read() throws IOException;
   }
 
+  /** A point's objects take several times the size of its body. */
+  private static final long MAX_BODY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
   private PointBytes() {}
 
   public static byte[] write(PointName name, Point point) {
@@ -47,6 +51,7 @@ public final class PointBytes {
     try (var out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body)))) {
       write(out, point.clusterId());
       out.writeLong(point.beganMs());
+      out.writeLong(point.keepMs());
       write(out, point.topics(), topic -> write(out, topic));
       write(out, point.groupsProblem());
       write(
@@ -139,9 +144,20 @@ public final class PointBytes {
    */
   public static Point read(PointName name, byte[] bytes) {
     var body = new ByteArrayInputStream(ByteBufUtil.getBytes(Frame.read(name.key(), bytes)));
-    try (var in = new DataInputStream(new BufferedInputStream(new InflaterInputStream(body)))) {
+    var inflated =
+        new InflaterInputStream(body) {
+          @Override
+          public int read(byte[] into, int at, int length) throws IOException {
+            if (inf.getBytesWritten() > MAX_BODY_BYTES) {
+              throw BackupException.tooLarge(name.key());
+            }
+            return super.read(into, at, length);
+          }
+        };
+    try (var in = new DataInputStream(new BufferedInputStream(inflated))) {
       return new Point(
           string(in),
+          in.readLong(),
           in.readLong(),
           list(in, () -> topic(in)),
           string(in),

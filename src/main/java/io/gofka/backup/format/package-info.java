@@ -23,7 +23,8 @@
  * offset is the first offset that isn't included.
  *
  * <p>Every object has this frame. Later versions keep the magic, the version and the checksum, so a
- * reader can tell a newer object from a damaged object.
+ * reader can tell a newer object from a damaged object. They also keep the keys of points: a
+ * release that overlooked a point would delete its packs.
  *
  * <pre>
  * 8 bytes  "GOFKABAK"
@@ -47,6 +48,7 @@
  * <pre>
  * string   cluster id
  * int64    when the round began
+ * int64    for how many milliseconds points are kept, unless a later round names another time
  * list     topics
  *   string   name
  *   int64 x2 topic id; zero if the cluster has none

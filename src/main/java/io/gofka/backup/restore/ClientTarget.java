@@ -60,6 +60,11 @@ public final class ClientTarget implements RestoreTarget {
   }
 
   @Override
+  public int brokerCount() {
+    return await(tools.nodes().brokers()).size();
+  }
+
+  @Override
   public Map<String, UUID> topics() {
     return await(tools.topics().listing()).topics().values().stream()
         .collect(Collectors.toMap(TopicLayout::name, TopicLayout::id));

@@ -9,6 +9,7 @@ import io.gofka.backup.restore.RestoreTarget.Created;
 import io.gofka.backup.restore.RestoreTarget.Unfinished;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
+import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -73,6 +74,12 @@ public final class RestorePlanner {
         groups(
             point,
             selection.isOnlyOffsets() ? sameTopics(point, present) : unpromoted(topics, created));
+    if (begun.isEmpty()) {
+      notes.addAll(
+          new EarlierPoints(backup, name)
+              .notes(topics.stream().map(RestorePlan.Topic::saved).toList()));
+    }
+    warnOfFewerReplicas(topics);
     warn(point, topics);
     return new RestorePlan(
         restore, begun.isPresent(), name, point.clusterId(), topics, groups, notes);
@@ -82,7 +89,7 @@ public final class RestorePlanner {
   private PointName choose() {
     String lack = "";
     for (PointName name : backup.until(selection.atMs().orElse(Long.MAX_VALUE))) {
-      Optional<String> missing = selection.lackOf(backup.read(name));
+      Optional<String> missing = selection.lackOf(readCandidate(name));
       if (missing.isEmpty()) {
         if (!lack.isEmpty()) {
           notes.add("Later points are passed over. " + lack);
@@ -96,6 +103,22 @@ public final class RestorePlanner {
         lack.isEmpty()
             ? "The backup has no point of that time or before; `gofka backup list` shows the times."
             : "No point has what you ask for. " + lack);
+  }
+
+  private Point readCandidate(PointName name) {
+    try {
+      return backup.read(name);
+    } catch (BackupException failure) {
+      PointName before = backup.names().lower(name);
+      throw failure.kind() == Kind.BACKUP_DAMAGED && before != null
+          ? new BackupException(
+              failure.kind(),
+              failure.getMessage()
+                  + " For the point before, use "
+                  + EarlierPoints.option(before)
+                  + ".")
+          : failure;
+    }
   }
 
   private PointName pointOf(Unfinished begun, String restore) {
@@ -206,6 +229,20 @@ public final class RestorePlanner {
               + (selection.groups().isEmpty() ? ", or add --no-groups." : "."));
     }
     return groups;
+  }
+
+  private void warnOfFewerReplicas(List<RestorePlan.Topic> topics) {
+    int brokers = target.brokerCount();
+    List<String> reduced =
+        topics.stream()
+            .filter(it -> it.saved().replicas() > brokers)
+            .map(RestorePlan.Topic::name)
+            .toList();
+    if (!reduced.isEmpty()) {
+      notes.add(
+          "The cluster has only %s, so these topics get fewer replicas than they had: %s."
+              .formatted(Counts.of(brokers, "broker"), named(reduced)));
+    }
   }
 
   private void warn(Point point, List<RestorePlan.Topic> topics) {

@@ -25,6 +25,9 @@ public interface RestoreTarget extends Clock {
 
   String clusterId();
 
+  /** Fenced brokers included. */
+  int brokerCount();
+
   /** The ids of all topics, by their names. */
   Map<String, UUID> topics();
 

@@ -10,6 +10,7 @@ import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.format.SavedTopic.Chain;
 import io.gofka.backup.run.TopicCopy.Cleaning;
 import io.gofka.backup.store.Backup;
+import io.gofka.backup.store.ChainReader;
 import io.gofka.backup.store.Cleanup;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -50,13 +52,18 @@ public final class Round {
   private static final long TRANSACTION_POLL_MS = 200;
   private static final long MAX_CLOCK_LEAD_MS = 300_000;
   private static final int MAX_WARNINGS = 100;
+  private static final long DEFAULT_KEEP_MS = 7 * 86_400_000L;
+
+  /** The first round in each such period lists the packs: one request or more for each topic. */
+  private static final long CHECK_PACKS_EVERY_MS = 3_600_000;
 
   /**
    * @param selection the patterns, the throttle and the cluster's id, as a mirror has them
-   * @param keepMs a compacted topic is copied again after this time, so that its old values expire
+   * @param keepMs for how long points are kept; empty for the newest point's time. A compacted
+   *     topic is copied again after this time, so that its old values expire.
    * @param isFull whether all records are copied again
    */
-  public record Options(MirrorImage selection, long keepMs, boolean isFull) {}
+  public record Options(MirrorImage selection, OptionalLong keepMs, boolean isFull) {}
 
   /**
    * @param copiedBytes of the batches that this round has copied
@@ -74,6 +81,8 @@ public final class Round {
   private final List<String> warnings = new ArrayList<>();
   private Listing<Map<String, GroupView>> groups;
   private String clusterFile;
+  private long keepMs;
+  private boolean checksPacks;
 
   /** Wall clock: when the point that the round continues was known to be the newest. */
   private long continuedAtMs;
@@ -94,6 +103,7 @@ public final class Round {
     this.progress = progress;
     this.beganMs = source.timestampMs();
     this.continuedAtMs = beganMs;
+    this.keepMs = options.keepMs().orElse(DEFAULT_KEEP_MS);
   }
 
   /**
@@ -127,6 +137,8 @@ public final class Round {
       try {
         Point newest = backup.read(name);
         requireCluster(newest.clusterId());
+        keepMs = options.keepMs().orElse(newest.keepMs());
+        checksPacks = newest.beganMs() / CHECK_PACKS_EVERY_MS != beganMs / CHECK_PACKS_EVERY_MS;
         return options.isFull()
             ? Map.of()
             : newest.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
@@ -210,8 +222,8 @@ public final class Round {
     Optional<SavedTopic> continued =
         earlier
             .filter(it -> topic.recreation(it.id(), it.partitions().size()).isEmpty())
-            .filter(
-                it -> !cleaning.isCompacted() || beganMs - it.chain().beganMs() < options.keepMs());
+            .filter(it -> !cleaning.isCompacted() || beganMs - it.chain().beganMs() < keepMs)
+            .filter(it -> !checksPacks || hasItsPacks(it));
     List<SavedPartition> partitions =
         new ArrayList<>(continued.map(SavedTopic::partitions).orElse(List.of()));
     while (partitions.size() < topic.partitions()) {
@@ -230,6 +242,20 @@ public final class Round {
             continued.map(it -> cleaning.or(Cleaning.of(it.settings()))).orElse(cleaning),
             source,
             this::warn));
+  }
+
+  /** Otherwise every later point would pass for complete, and none could be restored. */
+  private boolean hasItsPacks(SavedTopic topic) {
+    try {
+      var unused = new ChainReader(backup.storage(), Runnable::run).find(topic);
+      return true;
+    } catch (BackupException failure) {
+      if (failure.kind() != Kind.BACKUP_DAMAGED) {
+        throw failure;
+      }
+      warn(failure.getMessage() + " It was copied again.");
+      return false;
+    }
   }
 
   private static SourceView.Settings restorable(SourceView.Settings all) {
@@ -312,6 +338,7 @@ public final class Round {
         new Point(
             options.selection().sourceClusterId(),
             beganMs,
+            keepMs,
             topics,
             groupsProblem(),
             offsets(topics),

@@ -45,6 +45,11 @@ public final class Backup {
     return until(timestampMs).stream().filter(PointName::isComplete).findFirst();
   }
 
+  /** When the newest point was written, by the clock of the bucket or the file system. */
+  long newestStoredAtMs() {
+    return points.lastEntry().getValue().modifiedTimestampMs();
+  }
+
   /**
    * @throws BackupException if the point is gone, damaged or newer
    */

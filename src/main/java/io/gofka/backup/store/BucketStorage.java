@@ -21,7 +21,7 @@ public record BucketStorage(Bucket bucket) implements Storage {
     if (object.sizeBytes() == 0) {
       return Optional.of(new byte[0]);
     }
-    byte[] bytes = new byte[Math.toIntExact(object.sizeBytes())];
+    byte[] bytes = new byte[Storage.checkedSize(object)];
     try {
       bucket.get(object.key(), 0, ByteBuffer.wrap(bytes));
       return Optional.of(bytes);

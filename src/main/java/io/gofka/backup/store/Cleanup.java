@@ -9,10 +9,16 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.disk.Disk;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/** Deletes points and packs. Points go first, so no point ever lacks a pack. */
+/**
+ * Deletes points and packs. Points go first, so no point ever lacks a pack. Each call lists the
+ * points anew, because another run may have written points during a long round or a question.
+ */
 public final class Cleanup {
   /** A round continues a point that it has seen within half this time, so that point must stay. */
   public static final long MIN_KEEP_MS = 3_600_000;
@@ -25,21 +31,27 @@ public final class Cleanup {
   /** What was deleted. */
   public record Deleted(int points, long bytes) {}
 
-  private final Backup backup;
+  private record Erasure(List<PointName> points, List<Bucket.Entry> packs) {}
+
   private final Storage storage;
 
-  public Cleanup(Backup backup) {
-    this.backup = backup;
-    this.storage = backup.storage();
+  public Cleanup(Storage storage) {
+    this.storage = storage;
   }
 
   /**
    * Keeps what is needed to restore any time within {@code keepMs}. It reads all remaining points,
    * so it waits until a point is overdue by a quarter of that time, or by a day.
    *
+   * @param ownTimestampMs counts only as far as the storage's clock agrees
    * @throws BackupException before anything is deleted, if a remaining point can't be read
    */
-  public Deleted expire(long keepMs, long timestampMs) {
+  public Deleted expire(long keepMs, long ownTimestampMs) {
+    var backup = new Backup(storage);
+    if (backup.names().isEmpty()) {
+      return new Deleted(0, 0);
+    }
+    long timestampMs = Math.min(ownTimestampMs, backup.newestStoredAtMs());
     long slackMs = Math.min(keepMs / 4, MIN_PACK_AGE_MS);
     if (backup.lastComplete(timestampMs - keepMs - slackMs).map(backup.names()::lower).isEmpty()) {
       return new Deleted(0, 0);
@@ -88,32 +100,52 @@ public final class Cleanup {
   /**
    * What {@link #forget} would change and delete.
    *
-   * @throws BackupException if the newest point has the topic, so that a round may need its packs
+   * @throws BackupException if a round may need the topic's packs
    */
   public Deleted planToForget(String topic) {
-    List<PointName> having = pointsWith(topic);
-    if (having.contains(backup.names().last())) {
+    Erasure erasure = erasure(new Backup(storage), topic);
+    return new Deleted(
+        erasure.points.size(), erasure.packs.stream().mapToLong(Bucket.Entry::sizeBytes).sum());
+  }
+
+  /**
+   * Takes a topic out of all points, and deletes its packs.
+   *
+   * @throws BackupException if a round may need the topic's packs
+   */
+  public void forget(String topic) {
+    var backup = new Backup(storage);
+    Erasure erasure = erasure(backup, topic);
+    erasure.points.forEach(name -> backup.write(name, backup.read(name).without(topic)));
+    erasure.packs.forEach(object -> storage.delete(object.key()));
+  }
+
+  private Erasure erasure(Backup backup, String topic) {
+    List<PointName> points = new ArrayList<>();
+    Set<Long> chains = new HashSet<>();
+    for (PointName name : backup.names()) {
+      Optional<SavedTopic> saved = backup.read(name).topic(topic);
+      if (saved.isPresent()) {
+        points.add(name);
+        chains.add(saved.get().chain().id());
+      }
+    }
+    if (points.contains(backup.names().last())) {
       throw new BackupException(
           Kind.REFUSED,
           "The newest point has topic '%s'. Delete the topic or leave it out with --exclude, and let a round finish first."
               .formatted(topic));
     }
-    return new Deleted(
-        having.size(),
-        storage.objects(PackName.folderOf(topic)).stream()
-            .mapToLong(Bucket.Entry::sizeBytes)
-            .sum());
-  }
-
-  /** Takes a topic out of all points, and deletes its packs. */
-  public void forget(String topic) {
-    pointsWith(topic).forEach(name -> backup.write(name, backup.read(name).without(topic)));
-    storage.objects(PackName.folderOf(topic)).forEach(object -> storage.delete(object.key()));
-  }
-
-  private List<PointName> pointsWith(String topic) {
-    return backup.names().stream()
-        .filter(name -> backup.read(name).topic(topic).isPresent())
-        .toList();
+    List<Bucket.Entry> packs = storage.objects(PackName.folderOf(topic));
+    for (Bucket.Entry object : packs) {
+      if (object.modifiedTimestampMs() > backup.newestStoredAtMs()
+          && PackName.of(object.key()).filter(pack -> chains.contains(pack.chain())).isEmpty()) {
+        throw new BackupException(
+            Kind.REFUSED,
+            "A round is copying topic '%s', or was interrupted in it. Let a round finish first."
+                .formatted(topic));
+      }
+    }
+    return new Erasure(points, packs);
   }
 }

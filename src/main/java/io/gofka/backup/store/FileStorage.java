@@ -7,6 +7,7 @@ import io.gofka.platform.disk.FileDisk;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ public final class FileStorage implements Storage {
 
   @Override
   public Optional<byte[]> get(Bucket.Entry object) {
+    var unused = Storage.checkedSize(object);
     Path file = root.resolve(object.key());
     try (var in = new FileInputStream(file.toFile())) {
       return Optional.of(in.readAllBytes());
@@ -107,6 +109,8 @@ public final class FileStorage implements Storage {
       }
     } catch (IOException failure) {
       throw failed("listed", folder, failure);
+    } catch (DirectoryIteratorException failure) {
+      throw failed("listed", folder, failure.getCause());
     }
   }
 

@@ -1,12 +1,13 @@
 package io.gofka.backup.store;
 
+import io.gofka.backup.BackupException;
 import io.gofka.platform.bucket.Bucket;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * A folder or a bucket. Any thread may call it. Calls block, and fail with a {@link
- * io.gofka.backup.BackupException}. Folders end with a slash.
+ * BackupException}. Folders end with a slash.
  */
 public interface Storage extends AutoCloseable {
   /** Stores the object durably, whole or not at all. */
@@ -14,6 +15,14 @@ public interface Storage extends AutoCloseable {
 
   /** Empty if the object is missing. */
   Optional<byte[]> get(Bucket.Entry object);
+
+  /** The size of the array for {@link #get}. Readers make a copy, so half the heap is the limit. */
+  static int checkedSize(Bucket.Entry object) {
+    if (object.sizeBytes() > Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 2)) {
+      throw BackupException.tooLarge(object.key());
+    }
+    return (int) object.sizeBytes();
+  }
 
   /** The objects directly in a folder; none if it is missing. */
   List<Bucket.Entry> objects(String folder);

@@ -37,7 +37,7 @@ final class ForgetTopic implements Callable<Integer> {
   }
 
   private int forget(Backup backup) {
-    var cleanup = new Cleanup(backup);
+    var cleanup = new Cleanup(backup.storage());
     Cleanup.Deleted planned = cleanup.planToForget(topic);
     if (planned.points() == 0 && planned.bytes() == 0) {
       throw new BackupException(

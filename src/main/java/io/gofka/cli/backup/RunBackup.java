@@ -25,6 +25,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,8 +57,8 @@ final class RunBackup implements Callable<Integer> {
       names = "--keep",
       paramLabel = "TIME",
       description =
-          "Keep the points of this long, and the last complete point before. At least 1h. Default: 7d.")
-  private String keep = "7d";
+          "Keep the points of this long, and the last complete point before. At least 1h. Default: as in the last round; at first 7d.")
+  private String keep;
 
   @Option(
       names = "--topics",
@@ -95,8 +96,11 @@ final class RunBackup implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long keepMs = BackupTimes.durationMs(connection, "--keep", keep);
-    if (keepMs < Cleanup.MIN_KEEP_MS) {
+    OptionalLong keepMs =
+        keep == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(BackupTimes.durationMs(connection, "--keep", keep));
+    if (keepMs.orElse(Long.MAX_VALUE) < Cleanup.MIN_KEEP_MS) {
       throw connection.mistake("--keep takes at least 1h; not " + keep);
     }
     if (!Double.isFinite(throttle) || throttle < 0) {
@@ -120,7 +124,7 @@ final class RunBackup implements Callable<Integer> {
   }
 
   /** A round that fails says why, and the next round tries again. */
-  private int repeat(Storage storage, long keepMs, long everyMs) {
+  private int repeat(Storage storage, OptionalLong keepMs, long everyMs) {
     try {
       while (true) {
         long nextMs = Clock.SYSTEM.nowMs() + everyMs;
@@ -133,12 +137,12 @@ final class RunBackup implements Callable<Integer> {
     }
   }
 
-  private int round(Storage storage, long keepMs) {
+  private int round(Storage storage, OptionalLong keepMs) {
     return connection.use(
         client -> Location.reporting(connection, () -> round(client, storage, keepMs)));
   }
 
-  private int round(Gofka client, Storage storage, long keepMs) {
+  private int round(Gofka client, Storage storage, OptionalLong keepMs) {
     var selection =
         new MirrorImage(
             "backup",
@@ -175,7 +179,7 @@ final class RunBackup implements Callable<Integer> {
     }
     var deleted = new Cleanup.Deleted(0, 0);
     try {
-      deleted = new Cleanup(backup).expire(keepMs, Clock.SYSTEM.timestampMs());
+      deleted = new Cleanup(storage).expire(result.point().keepMs(), Clock.SYSTEM.timestampMs());
     } catch (BackupException failure) {
       warnings.add("Old points can't be deleted. " + failure.getMessage());
     }

@@ -53,6 +53,10 @@ public record KeyValues(SortedMap<String, String> values, SortedSet<Long> undeci
     return table;
   }
 
+  public static List<String> keysOf(RecordBatch batch) {
+    return changes(batch).stream().map(Change::key).toList();
+  }
+
   private static List<Change> changes(RecordBatch batch) {
     List<Change> changes = new ArrayList<>();
     try (RawRecords records = new RawRecords(batch)) {

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
@@ -21,7 +22,9 @@ import io.gofka.support.Requests;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +59,8 @@ final class CompactionWorkload extends ReplicationWorkload {
   private final double transactionShare;
   private final Map<Place, Seen> tables = new HashMap<>();
   private final Map<SimulatedBroker, Place> compared = new HashMap<>();
+  private final Set<String> givenUpKeys = new HashSet<>();
+  private final List<OffsetRange> givenUp = new ArrayList<>();
   private long committedEnd;
   private int nextValue;
   private int comparisons;
@@ -78,6 +83,10 @@ final class CompactionWorkload extends ReplicationWorkload {
   /** How often a replica's table was compared with that of another broker. */
   int comparisons() {
     return comparisons;
+  }
+
+  TopicImage table() {
+    return topic(TABLE).orElseThrow();
   }
 
   @Override
@@ -234,6 +243,28 @@ final class CompactionWorkload extends ReplicationWorkload {
 
   // ---- what must hold
 
+  /** Replicas may differ from now on in the keys that this replica has at these offsets. */
+  void onGivenUp(SimulatedShard shard, OffsetRange offsets) {
+    givenUp.add(offsets);
+    shard.rawBatches(table().partition(0), 0).stream()
+        .filter(batch -> offsets.contains(batch.lastOffset()) && !batch.isControl())
+        .forEach(batch -> givenUpKeys.addAll(KeyValues.keysOf(batch)));
+  }
+
+  private boolean isGivenUp(long offset) {
+    return givenUp.stream().anyMatch(range -> range.contains(offset));
+  }
+
+  private boolean areSame(Table one, Table other) {
+    for (Table table : List.of(one, other)) {
+      table.content().values().keySet().removeAll(givenUpKeys);
+      table.content().undecided().removeIf(this::isGivenUp);
+    }
+    return one.content().equals(other.content())
+        && (one.lastStableOffset() == other.lastStableOffset()
+            || isGivenUp(Math.min(one.lastStableOffset(), other.lastStableOffset())));
+  }
+
   @Override
   void checkLogs(SimulatedBroker broker, SimulatedShard shard) {
     TopicImage topic = topic(TABLE).orElse(null);
@@ -276,7 +307,7 @@ final class CompactionWorkload extends ReplicationWorkload {
     Seen first = tables.computeIfAbsent(place, any -> new Seen(broker.name(), table));
     comparisons += first.broker().equals(broker.name()) ? 0 : 1;
     world.note(table.hashCode());
-    if (!first.table().equals(table)) {
+    if (!areSame(first.table(), table)) {
       throw new Violation(
           "replicas in sync give the same value for each key",
           "at %s, %s has %s; first was %s".formatted(place, broker.name(), table, first));

@@ -22,13 +22,15 @@ final class DamageSimulation {
   private DamageSimulation() {}
 
   /**
-   * @param isStuck whether some damage could be neither repaired nor copied again
+   * @param gaps how often the operator has given up lost offsets
+   * @param unfittingCopies how often the operator has accepted copies that don't fit
    */
   record Result(
       long seed,
       long hash,
       int strikes,
-      boolean isStuck,
+      int gaps,
+      int unfittingCopies,
       Optional<Violation> violation,
       String trace)
       implements SeedResult {}
@@ -38,9 +40,8 @@ final class DamageSimulation {
   }
 
   /**
-   * Tombstones expire here before other replicas have compacted, so a repair may find no copy that
-   * fits. The replica must then be copied again. Only if that is impossible, the disks recover. No
-   * repair may change the value of a key.
+   * Tombstones expire here before other replicas have compacted, and most seeds end with {@link
+   * HopelessDamage}. No repair may change the value of a key that the operator hasn't given up.
    */
   static Result runCompacted(long seed, boolean tracing) {
     return run(seed, tracing, true);
@@ -56,19 +57,29 @@ final class DamageSimulation {
             : new Cluster(world, mix, SmallSegments::new);
     var rot = new RottingDisks((ReplicationWorkload) cluster.workload(), isCompacted);
     Optional<Violation> violation = Optional.empty();
-    boolean isStuck = false;
+    Optional<HopelessDamage> hopeless =
+        cluster.workload() instanceof CompactionWorkload compacted
+            ? Optional.of(new HopelessDamage(compacted, rot))
+            : Optional.empty();
     try {
-      isStuck = run(cluster, rot, isCompacted);
+      run(cluster, rot, hopeless);
     } catch (Violation found) {
       violation = Optional.of(found);
     } catch (RuntimeException thrown) {
       violation = Optional.of(new Violation("simulation doesn't throw", thrown.toString(), thrown));
     }
     String trace = world.tracing() ? mix + "\n" + world.lastTrace() : "";
-    return new Result(seed, world.hash(), rot.strikes(), isStuck, violation, trace);
+    return new Result(
+        seed,
+        world.hash(),
+        rot.strikes(),
+        hopeless.map(HopelessDamage::gaps).orElse(0),
+        hopeless.map(HopelessDamage::unfittingCopies).orElse(0),
+        violation,
+        trace);
   }
 
-  private static boolean run(Cluster cluster, RottingDisks rot, boolean isCompacted) {
+  private static void run(Cluster cluster, RottingDisks rot, Optional<HopelessDamage> hopeless) {
     World world = cluster.world();
     ReplicationWorkload workload = (ReplicationWorkload) cluster.workload();
     Nemesis nemesis = new Nemesis(cluster);
@@ -89,21 +100,26 @@ final class DamageSimulation {
     world.runUntil(world.nowMicros() + 2 * workload.lagTimeMaxMs() * World.MILLIS);
     workload.dataClients().stop();
     workload.groupClients().stop();
-    boolean isStuck = false;
+    awaitRepairs(world, rot, hopeless);
+    liveness.requireConvergence("after the repairs");
+    if (hopeless.isPresent() && world.chance(0.7)) {
+      hopeless.get().strike();
+      awaitRepairs(world, rot, hopeless);
+      liveness.requireConvergence("after hopeless damage");
+    }
+    rot.requireReadable();
+    workload.requireEqualLogs();
+  }
+
+  private static void awaitRepairs(
+      World world, RottingDisks rot, Optional<HopelessDamage> hopeless) {
     long untilMicros = world.nowMicros() + REPAIR_MICROS;
     while (!rot.awaitRepairs(ATTEMPT_MICROS)) {
       if (world.nowMicros() > untilMicros) {
         throw new Violation("all damage is repaired", rot.damage() + " " + rot.unscrubbed());
       }
-      if (isCompacted && rot.noReplicaCanBeCopiedAgain()) {
-        isStuck = true;
-        rot.end();
-      }
+      hopeless.ifPresent(HopelessDamage::giveUp);
     }
-    liveness.requireConvergence("after the repairs");
-    rot.requireReadable();
-    workload.requireEqualLogs();
-    return isStuck;
   }
 
   /** Most records are in complete segments, which have an index. */

@@ -36,8 +36,11 @@ class DamageSimulationTest {
   private static void requireRot(Seeds seeds, List<Result> results) {
     int strikes = results.stream().mapToInt(Result::strikes).sum();
     System.out.printf(
-        "Damage simulation: %d seeds, %d damaged places, %d seeds without a copy that fits%n",
-        results.size(), strikes, results.stream().filter(Result::isStuck).count());
+        "Damage simulation: %d seeds, %d damaged places, %d given up, %d unfitting copies%n",
+        results.size(),
+        strikes,
+        results.stream().mapToInt(Result::gaps).sum(),
+        results.stream().mapToInt(Result::unfittingCopies).sum());
     if (seeds.isFullSample()) {
       assertTrue(strikes > 2 * seeds.count(), "hardly anything has rotted");
     }

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage;
@@ -459,25 +460,19 @@ final class RottingDisks {
     return shards().stream().flatMap(shard -> shard.damage().damage().stream()).toList();
   }
 
-  /** Whether a damaged partition has no undamaged replica in sync, or needs all for its writes. */
-  boolean noReplicaCanBeCopiedAgain() {
-    return damage().stream()
-        .map(DescribeDamage.Damage::partition)
-        .anyMatch(
-            partition ->
-                stateOf(partition).replicas().size() <= workload.minInsyncReplicas()
-                    || stateOf(partition).isr().stream().allMatch(id -> isDamaged(id, partition)));
+  /** Damages a batch although no replica may keep it intact. */
+  void rotRegardless(SimulatedBroker broker, TopicIdPartition partition, ColdBatch batch) {
+    boolean isUnreadable = world.chance(0.5);
+    int position = batch.position() + batch.sizeBytes() - 1;
+    long start = isUnreadable ? batch.segmentStart() : batch.baseOffset();
+    long end = isUnreadable ? batch.segmentEnd() : batch.nextBatch();
+    rot(new Rotten(broker, partition, batch.path(), position, 1, start, end, true), isUnreadable);
   }
 
-  private boolean isDamaged(int brokerId, TopicIdPartition partition) {
-    return workload.broker(brokerId).flatMap(workload::replicas).stream()
-        .flatMap(there -> there.shard().damage().damage().stream())
-        .anyMatch(damage -> damage.partition().equals(partition));
-  }
-
-  /** The disks work again, and return the bytes as they were written. */
-  void end() {
-    workload.brokers().forEach(broker -> workload.disk(broker).removeRot());
+  boolean hasRot(SimulatedBroker broker, TopicIdPartition partition, OffsetRange offsets) {
+    return remaining().stream()
+        .filter(each -> each.broker == broker && each.partition.equals(partition))
+        .anyMatch(each -> offsets.countBetween(each.startOffset, each.endOffset) > 0);
   }
 
   /** Each replica serves what it has committed, without a false byte. */

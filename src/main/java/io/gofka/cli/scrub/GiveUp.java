@@ -69,10 +69,24 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
   }
 
   private void print(List<LostRecords> lost, PrintWriter out) {
-    out.println("No replica has a good copy of:");
-    lost.forEach(each -> each.places().forEach(place -> out.println("  " + place)));
-    out.println("Giving these offsets up can't be undone. " + consequence());
+    List<String> gaps = lost.stream().flatMap(each -> each.places().stream()).toList();
+    if (!gaps.isEmpty()) {
+      out.println("No replica has a good copy of:");
+      gaps.forEach(place -> out.println("  " + place));
+      out.println("Giving these offsets up can't be undone. " + consequence());
+    }
+    if (!unfitting(lost).isEmpty()) {
+      out.println("Only replicas that have compacted differently have a copy of:");
+      unfitting(lost).forEach(place -> out.println("  " + place));
+      out.println(
+          "Taking these copies can't be undone. No key loses its value, but a deleted key that had"
+              + " a record at these offsets may come back. Delete such keys again.");
+    }
     out.println("If 'gofka set-aside' lists a folder of the partition, it may have the records.");
+  }
+
+  private static List<String> unfitting(List<LostRecords> lost) {
+    return lost.stream().flatMap(each -> each.placesWithUnfittingCopy().stream()).toList();
   }
 
   /** The report counts a follower's copy of the gap as a repair. */
@@ -81,6 +95,7 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
       lost.stream()
           .flatMap(each -> each.places().stream())
           .forEach(place -> connection.out().println("Gave up " + place + "."));
+      unfitting(lost).forEach(place -> connection.out().println("Took a copy of " + place + "."));
     }
   }
 
@@ -108,7 +123,9 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
       each.ranges()
           .forEach(
               it ->
-                  all.add(ScrubReport.offsets(each.partition(), it.startOffset(), it.endOffset())));
+                  all.add(
+                      ScrubReport.offsets(each.partition(), it.startOffset(), it.endOffset())
+                          .put("hasUnfittingCopy", it.hasUnfittingCopy())));
     }
     return all;
   }

@@ -114,13 +114,19 @@ public record CopyBatches(
    * The state of the answering log. The offsets are those of its {@code CleanerCheckpoint}.
    *
    * @param isDamaged whether the log has known damage anywhere
+   * @param segmentsHash changes when compaction or a repair changes the log's batches. Copies with
+   *     the same hash show one state of the log.
    */
   public record Source(
-      long cleanOffset, long expiredEndOffset, long replacingEndOffset, boolean isDamaged) {
-    public static final Source UNCOMPACTED = new Source(0, 0, 0, false);
+      long cleanOffset,
+      long expiredEndOffset,
+      long replacingEndOffset,
+      boolean isDamaged,
+      long segmentsHash) {
+    public static final Source UNCOMPACTED = new Source(0, 0, 0, false, 0);
 
     public Source withDamage(boolean now) {
-      return new Source(cleanOffset, expiredEndOffset, replacingEndOffset, now);
+      return new Source(cleanOffset, expiredEndOffset, replacingEndOffset, now, segmentsHash);
     }
 
     /** See {@link Copy#provenEndOffset}. */

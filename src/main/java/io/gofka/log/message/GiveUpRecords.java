@@ -29,7 +29,9 @@ public record GiveUpRecords(TopicIdPartition partition, List<OffsetRange> confir
 
   /**
    * @param ranges ascending
+   * @param unfitting those of the ranges that have copies, which may bring deleted keys back
    * @param refusal why nothing is given up, in sentences
    */
-  public record Lost(List<OffsetRange> ranges, Optional<String> refusal) {}
+  public record Lost(
+      List<OffsetRange> ranges, List<OffsetRange> unfitting, Optional<String> refusal) {}
 }

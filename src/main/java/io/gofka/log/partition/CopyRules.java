@@ -20,7 +20,8 @@ import io.gofka.log.message.CopyBatches.Source;
  * </ol>
  *
  * <p>Logs that were never compacted pass the last three rules, and the first proves that they have
- * the same history.
+ * the same history. Where the last three rules fail, the repair can remove the records that one log
+ * has and the other has compacted away: from the copy, or from this log before the damage.
  */
 public final class CopyRules {
   private final PartitionLog log;
@@ -44,15 +45,33 @@ public final class CopyRules {
    * @param startOffset the first damaged offset
    */
   public boolean allow(long startOffset, Copy copy) {
-    long proven = copy.provenEndOffset();
     long expiredEnd = expiredEndOffset(startOffset, copy);
     Source other = copy.source();
     Removals own = log.compaction().removals();
-    return proven <= log.logEndOffset()
-        && copy.leaderEpoch() != LeaderEpochs.NONE
-        && copy.leaderEpoch() == log.epochAt(proven - 1)
+    return hasSameHistory(copy)
         && cleanOffset >= expiredEnd
         && (own.expiredEndOffset() <= startOffset || other.cleanOffset() >= own.expiredEndOffset());
+  }
+
+  /** Checks the first rule. */
+  public boolean hasSameHistory(Copy copy) {
+    long proven = copy.provenEndOffset();
+    return proven <= log.logEndOffset()
+        && copy.leaderEpoch() != LeaderEpochs.NONE
+        && copy.leaderEpoch() == log.epochAt(proven - 1);
+  }
+
+  /** Whether the copy may have records whose tombstones or markers have expired in this log. */
+  public boolean mayBringBack(long startOffset, Copy copy) {
+    return log.compaction().removals().expiredEndOffset() > startOffset
+        && copy.source().cleanOffset() < neededCleanOffset(copy);
+  }
+
+  /** A copy that is compacted up to this offset brings no such records back. */
+  public long neededCleanOffset(Copy copy) {
+    Removals own = log.compaction().removals().and(taken);
+    long replacingEnd = Math.max(own.replacingEndOffset(), copy.source().replacingEndOffset());
+    return Math.max(own.expiredEndOffset(), replacingEnd);
   }
 
   /** Whether the offsets don't prove the last rule, so that the batches have to. */
@@ -68,6 +87,11 @@ public final class CopyRules {
   public void onTaken(long startOffset, Copy copy) {
     // The copy may have values that this log had removed. The next round removes them again.
     cleanOffset = Math.min(cleanOffset, Math.max(startOffset, copy.source().cleanOffset()));
+    onRemoved(startOffset, copy);
+  }
+
+  /** The repair has removed own records, from this offset on, that the copy lacks. */
+  public void onRemoved(long startOffset, Copy copy) {
     long replacingEnd = copy.source().replacingEndOffset();
     taken =
         taken.and(
@@ -79,6 +103,10 @@ public final class CopyRules {
   /** Below it, the repaired log has each key at most once. */
   long cleanOffset() {
     return cleanOffset;
+  }
+
+  public boolean hasRemovals() {
+    return !taken.equals(Removals.NONE);
   }
 
   /** What the taken copies may lack. */

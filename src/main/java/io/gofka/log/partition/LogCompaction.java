@@ -76,6 +76,17 @@ public final class LogCompaction {
     return checkpoint.removals();
   }
 
+  /** Changes when records are removed from the log, or brought back by a repair. */
+  public long segmentsHash() {
+    long hash = 0;
+    for (Segment segment : segments.all()) {
+      if (segment != segments.last() && mayHaveChanged(segment)) {
+        hash = 31 * (31 * hash + segment.summary().headerHash()) + segment.sizeBytes();
+      }
+    }
+    return hash;
+  }
+
   /** The checkpoint that also covers gaps before this offset, and these removals. */
   private CleanerCheckpoint covering(long gapsEndOffset, Removals more) {
     return new CleanerCheckpoint(

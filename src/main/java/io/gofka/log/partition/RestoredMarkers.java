@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -53,10 +54,21 @@ public final class RestoredMarkers {
     }
   }
 
-  private record Unended(Marker commit, long nextOffset) {}
+  /**
+   * @param firstOffset of the first of these records
+   * @param areCopies whether all of them come from an unfitting copy
+   */
+  private record Unended(Marker commit, long firstOffset, long nextOffset, boolean areCopies) {}
 
-  /** A commit marker is needed from {@code startOffset} to before {@code endOffset}. */
-  private record Need(Marker commit, long startOffset, long endOffset) {}
+  /** A producer's committed records at these offsets have all been replaced by later records. */
+  public record Replaced(long producerId, OffsetRange offsets) {}
+
+  /** A commit marker is needed after the records, and before {@code endOffset}. */
+  private record Need(Unended records, long endOffset) {
+    long startOffset() {
+      return records.nextOffset;
+    }
+  }
 
   /**
    * @param atStart the producers before the first batch
@@ -84,7 +96,7 @@ public final class RestoredMarkers {
         var commit =
             new Marker(
                 EndTxnMarker.Type.COMMIT, each.producerId(), each.epoch(), each.lastTimestampMs());
-        unended.put(each.producerId(), new Unended(commit, firstOffset + 1));
+        unended.put(each.producerId(), new Unended(commit, firstOffset, firstOffset + 1, false));
       }
     }
   }
@@ -112,8 +124,12 @@ public final class RestoredMarkers {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Takes all batches that aren't lost, in the order of the log. */
-  public void onBatch(RecordBatch batch) {
+  /**
+   * Takes all batches that aren't lost, in the order of the log.
+   *
+   * @param isCopy whether the batch comes from a replica that has compacted differently
+   */
+  public void onBatch(RecordBatch batch, boolean isCopy) {
     if (Filler.is(batch)) {
       unended.clear();
     }
@@ -122,9 +138,11 @@ public final class RestoredMarkers {
     }
     long offset = batch.baseOffset();
     lastOffsets.replace(batch.producerId(), offset);
-    Unended before = unended.remove(batch.producerId());
-    if (before != null && (nextUncommitted(before) <= offset || !mayContinueCommit(batch))) {
-      need(before, offset);
+    Optional<Unended> before = Optional.ofNullable(unended.remove(batch.producerId()));
+    Optional<Unended> continued =
+        before.filter(it -> nextUncommitted(it) > offset && mayContinueCommit(batch));
+    if (continued.isEmpty()) {
+      before.ifPresent(records -> need(records, offset));
     }
     if (batch.isControl()) {
       aborts.remove(offset);
@@ -137,7 +155,10 @@ public final class RestoredMarkers {
                   unended.put(
                       batch.producerId(),
                       new Unended(
-                          Marker.after(batch, EndTxnMarker.Type.COMMIT), batch.nextOffset())));
+                          Marker.after(batch, EndTxnMarker.Type.COMMIT),
+                          continued.map(Unended::firstOffset).orElse(offset),
+                          batch.nextOffset(),
+                          isCopy && continued.map(Unended::areCopies).orElse(true))));
     }
   }
 
@@ -151,11 +172,33 @@ public final class RestoredMarkers {
 
   private void need(Unended records, long beforeOffset) {
     long endOffset = Math.min(beforeOffset, nextUncommitted(records));
-    needs.add(new Need(records.commit, records.nextOffset, endOffset));
+    needs.add(new Need(records, endOffset));
   }
 
   /**
-   * Gives each missing marker a lost offset, after the last batch. The marker that is needed
+   * After the last batch: finds the copied records whose marker isn't lost, and so has expired. A
+   * marker expires only when later records have replaced the records of its transaction.
+   */
+  public List<Replaced> takeReplaced(List<OffsetRange> lost) {
+    unended.values().forEach(records -> need(records, Long.MAX_VALUE));
+    unended.clear();
+    Predicate<Need> hasExpired =
+        need -> need.records.areCopies && offsetsFor(need, lost).findAny().isEmpty();
+    List<Replaced> replaced =
+        needs.stream()
+            .filter(hasExpired)
+            .map(Need::records)
+            .map(
+                it ->
+                    new Replaced(
+                        it.commit.producerId, new OffsetRange(it.firstOffset, it.nextOffset)))
+            .toList();
+    needs.removeIf(hasExpired);
+    return replaced;
+  }
+
+  /**
+   * Gives each missing marker a lost offset, after {@link #takeReplaced}. The marker that is needed
    * soonest chooses first, so all markers find room if they had room before the damage.
    *
    * @param lost ascending
@@ -165,13 +208,12 @@ public final class RestoredMarkers {
   public Optional<NavigableMap<Long, Marker>> place(List<OffsetRange> lost, long logStartOffset) {
     NavigableMap<Long, Marker> placed = new TreeMap<>();
     lost.forEach(range -> placed.putAll(aborts.subMap(range.startOffset(), range.endOffset())));
-    unended.values().forEach(records -> need(records, Long.MAX_VALUE));
-    needs.removeIf(need -> need.startOffset <= logStartOffset);
+    needs.removeIf(need -> need.startOffset() <= logStartOffset);
     needs.sort(Comparator.comparingLong(Need::endOffset));
     for (Need need : needs) {
       OptionalLong free = offsetsFor(need, lost).filter(it -> !placed.containsKey(it)).findFirst();
       if (free.isPresent()) {
-        placed.put(free.getAsLong(), need.commit);
+        placed.put(free.getAsLong(), need.records.commit);
       } else if (offsetsFor(need, lost).findAny().isPresent()) {
         return Optional.empty();
       }
@@ -193,7 +235,7 @@ public final class RestoredMarkers {
         .flatMapToLong(
             range ->
                 LongStream.range(
-                    Math.max(need.startOffset, range.startOffset()),
+                    Math.max(need.startOffset(), range.startOffset()),
                     Math.min(need.endOffset, range.endOffset())));
   }
 

@@ -37,7 +37,7 @@ public final class SegmentPatch {
     this.disk = disk;
     this.check = check;
     this.file = file;
-    this.isCompacted = log.config().compact() || log.compaction().firstDirtyOffset() > 0;
+    this.isCompacted = log.config().compact() || log.compaction().mayHaveChanged(check.segment());
     this.writtenMs = check.segment().writtenMs();
   }
 

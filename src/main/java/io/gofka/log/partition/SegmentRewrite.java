@@ -1,12 +1,15 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.OffsetRange;
+import io.gofka.log.compact.SurvivingRecords;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCleaning.Replaced;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
@@ -16,8 +19,10 @@ import io.gofka.log.segment.Span;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.UnreadableException;
+import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
@@ -60,6 +67,8 @@ public final class SegmentRewrite {
   private Optional<CleanedSegment> output = Optional.empty();
   private Optional<Indexed> old = Optional.empty();
   private List<AbortedTransaction> aborted = List.of();
+  // Those of the new segment.
+  private List<AbortedTransaction> stillAborted = List.of();
   private boolean knowsAborted;
   // Everything below it is written.
   private long offset;
@@ -112,6 +121,76 @@ public final class SegmentRewrite {
    * @return the damaged offsets at which it has stopped
    */
   public Optional<OffsetRange> copyIntact() throws IOException {
+    checkAhead(STEP_BYTES);
+    while (!spans.isEmpty() && spans.element().isIntact()) {
+      copyUpTo(spans.element().offsets().endOffset(), this::add);
+    }
+    return spans.isEmpty() ? Optional.empty() : Optional.of(nextRange());
+  }
+
+  /** The next offsets to write, which are all intact or all damaged. */
+  public record Next(OffsetRange offsets, boolean isIntact) {}
+
+  /** Writes nothing; not at the end. */
+  public Next next() throws IOException {
+    checkAhead(CopyBatches.USUAL_BYTES);
+    return new Next(nextRange(), spans.element().isIntact());
+  }
+
+  /**
+   * Copies the {@link #next} intact batches as far as another replica's copy reaches, without the
+   * records that the copy lacks. So the log is compacted as that replica is.
+   *
+   * @return whether a record was removed
+   */
+  public boolean copySurviving(Copy other) throws IOException {
+    var surviving =
+        new SurvivingRecords(
+            new OffsetRange(other.startOffset(), other.endOffset()),
+            other.verifiedBatches().orElseThrow(() -> new IOException("a copy is damaged")));
+    var thinning = new BatchThinning(Unpooled.buffer(), Unpooled.buffer());
+    ByteBuf rest = Unpooled.buffer();
+    var hasRemoved = new AtomicBoolean();
+    copyUpTo(
+        Math.min(other.endOffset(), nextRange().endOffset()),
+        batch -> {
+          if (thinning.thinInPlace(batch, surviving.of(batch), rest.clear())) {
+            hasRemoved.set(true);
+          }
+          add(new RecordBatch(rest, 0));
+        });
+    thinning.release();
+    return hasRemoved.get();
+  }
+
+  /** Copies the {@link #next} intact batches as they are. */
+  public OffsetRange copyNext() throws IOException {
+    OffsetRange range = nextRange();
+    copyUpTo(range.endOffset(), this::add);
+    return range;
+  }
+
+  private OffsetRange nextRange() {
+    return new OffsetRange(offset, spans.element().offsets().endOffset());
+  }
+
+  private void copyUpTo(long endOffset, HeaderWalk.Visitor writer) throws IOException {
+    Span span = spans.element();
+    span.read(
+        file,
+        path,
+        batch -> {
+          if (offset <= batch.baseOffset() && batch.baseOffset() < endOffset) {
+            writer.visit(batch);
+          }
+        });
+    offset = endOffset;
+    if (offset == span.offsets().endOffset()) {
+      spans.remove();
+    }
+  }
+
+  private void checkAhead(int maxBytes) throws IOException {
     if (output.isEmpty()) {
       old = Optional.of(check.indexed(file));
       loadAborted();
@@ -119,21 +198,14 @@ public final class SegmentRewrite {
     }
     if (spans.isEmpty() && !isAtEnd()) {
       var rest = new OffsetRange(offset, check.summary().endOffset());
-      spans.addAll(check.run(file, rest, STEP_BYTES));
+      spans.addAll(check.run(file, rest, maxBytes));
     }
-    while (!spans.isEmpty() && spans.element().isIntact()) {
-      Span span = spans.remove();
-      span.read(file, path, this::add);
-      offset = span.offsets().endOffset();
-    }
-    return spans.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new OffsetRange(offset, spans.element().offsets().endOffset()));
   }
 
   private void loadAborted() throws IOException {
     try {
       aborted = abortedLoad.load(target.baseOffset());
+      stillAborted = aborted;
       knowsAborted = true;
     } catch (LogCorruptException | UnreadableException indexAndSegmentAreDamaged) {
       // Every copy is refused, so that the log is copied again.
@@ -171,7 +243,7 @@ public final class SegmentRewrite {
       return Filled.REFUSED;
     }
     boolean isSame = offset == span.offsets().startOffset() && patch.isSame(span, copy);
-    if (!isSame && !(mayDiffer && hasAbortMarkers(copy, batches.get()))) {
+    if (!isSame && !(mayDiffer && withoutAbortMarker(copy, batches.get()).isEmpty())) {
       return Filled.REFUSED;
     }
     if (!isSame
@@ -189,6 +261,21 @@ public final class SegmentRewrite {
     return isSame ? Filled.SAME : Filled.EQUIVALENT;
   }
 
+  /**
+   * Adds a copy from the replica that all earlier batches of the log are compacted like. If the
+   * copy lacks an abort marker, this log lacks the records of that transaction too.
+   */
+  public Filled fillAfterSurviving(Copy copy) throws IOException {
+    List<AbortedTransaction> before = stillAborted;
+    var gone = Set.copyOf(withoutAbortMarker(copy, copy.verifiedBatches().orElse(List.of())));
+    stillAborted = before.stream().filter(each -> !gone.contains(each)).toList();
+    Filled filled = fill(copy, true);
+    if (filled == Filled.REFUSED) {
+      stillAborted = before;
+    }
+    return filled;
+  }
+
   /** Empty unless the copy has valid batches that continue the new segment. */
   private Optional<List<RecordBatch>> batchesOf(Copy copy, Span span) {
     if (copy.endOffset() <= offset || copy.endOffset() > span.offsets().endOffset()) {
@@ -202,16 +289,16 @@ public final class SegmentRewrite {
    * Consumers skip the records of an aborted transaction's producer until they see the marker. So
    * the marker must stay as long as this segment lists the transaction.
    */
-  private boolean hasAbortMarkers(Copy copy, List<RecordBatch> batches) {
+  private List<AbortedTransaction> withoutAbortMarker(Copy copy, List<RecordBatch> batches) {
     Map<Long, Long> producerByOffset =
         batches.stream()
             .filter(SegmentRewrite::isAbortMarker)
             .collect(Collectors.toMap(RecordBatch::baseOffset, RecordBatch::producerId));
     long from = Math.max(offset, copy.startOffset());
-    return aborted.stream()
+    return stillAborted.stream()
         .filter(each -> from <= each.lastOffset() && each.lastOffset() < copy.endOffset())
-        .allMatch(
-            each -> Objects.equals(producerByOffset.get(each.lastOffset()), each.producerId()));
+        .filter(each -> !Objects.equals(producerByOffset.get(each.lastOffset()), each.producerId()))
+        .toList();
   }
 
   private static boolean isAbortMarker(RecordBatch batch) {
@@ -248,7 +335,7 @@ public final class SegmentRewrite {
       throw new IOException("the aborted transactions of " + path + " can't be read");
     }
     CleanedSegment written = output.orElseThrow();
-    written.complete(nextBaseOffset, aborted);
+    written.complete(nextBaseOffset, stillAborted);
     Indexed indexed = written.indexed();
     try (DiskFile onDisk = target.disk().openUncached(target.path())) {
       Part all = new Part(0, indexed.summary().sizeBytes());
@@ -266,7 +353,7 @@ public final class SegmentRewrite {
   public void install(Indexed indexed, CopyRules rules) throws IOException {
     boolean hasOtherBatches = indexed.summary().headerHash() != check.summary().headerHash();
     if (hasOtherBatches
-        && rules.removals().equals(Removals.NONE)
+        && !rules.hasRemovals()
         && !log.compaction().mayHaveChanged(check.segment())
         && log.logStartOffset() <= target.baseOffset()) {
       throw new IOException("the copies differ from what " + path + " had");
@@ -275,7 +362,8 @@ public final class SegmentRewrite {
     log.syncBefore(rules.removals().replacingEndOffset());
     var replaced = new Replaced(target.baseOffset(), file.retain(), old.orElseThrow(), aborted);
     var group = List.of(LogCompaction.shape(check.segment()));
-    var cleaned = new Cleaned(group, List.of(replaced), indexed, aborted, rules.removals(), true);
+    var cleaned =
+        new Cleaned(group, List.of(replaced), indexed, stillAborted, rules.removals(), true);
     log.compaction().replace(cleaned, rules.cleanOffset(), hasOtherBatches ? nextBaseOffset : 0);
   }
 

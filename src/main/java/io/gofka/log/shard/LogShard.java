@@ -192,6 +192,7 @@ public final class LogShard {
             aborts,
             tier,
             holds,
+            uniqueIds,
             opened.stream().map(LogDirectory::disk).toList());
 
     directories = new ShardDirectories(opened, offline, shard);

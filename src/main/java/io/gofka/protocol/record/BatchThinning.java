@@ -89,6 +89,22 @@ public final class BatchThinning {
     return Outcome.REWRITTEN;
   }
 
+  /**
+   * Appends the rest of a batch to {@code out}, without records if none is left. A marker stays.
+   *
+   * @return whether a record was removed
+   */
+  public boolean thinInPlace(RecordBatch batch, Predicate<RawRecords> keeps, ByteBuf out) {
+    Outcome outcome =
+        batch.isControl() || batch.recordsCount() == 0
+            ? copy(batch, out)
+            : thin(batch, keeps, Horizon.NEVER, 0, out);
+    if (outcome == Outcome.EMPTY) {
+      writeEmpty(batch, out);
+    }
+    return outcome == Outcome.EMPTY || outcome == Outcome.REWRITTEN;
+  }
+
   /** Collects the remaining records; false when the batch can't be read completely. */
   private boolean select(RecordBatch batch, Predicate<RawRecords> keeps) {
     kept.clear();

@@ -13,9 +13,11 @@ import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The damaged offsets of a partition that no replica and no bucket has intact.
+ * The damaged offsets of a partition that no replica and no bucket has intact, or whose copies are
+ * compacted so differently that they may bring deleted keys back.
  *
  * @param leaderId the broker that has named the offsets
  */
@@ -61,10 +63,19 @@ public record LostRecords(int leaderId, TopicPartition partition, List<LostRange
         .map(answer -> new LostRecords(leaderId, partition, answer.lost()));
   }
 
-  /** Such as {@code orders-0, offsets 10 to 19}, for each range. */
+  /** Such as {@code orders-0, offsets 10 to 19}, for each range without a copy. */
   public List<String> places() {
-    return ranges.stream()
-        .map(range -> partition + ", " + new OffsetRange(range.startOffset(), range.endOffset()))
+    return placesOf(ranges.stream().filter(range -> !range.hasUnfittingCopy()));
+  }
+
+  /** The same for the other ranges. */
+  public List<String> placesWithUnfittingCopy() {
+    return placesOf(ranges.stream().filter(LostRange::hasUnfittingCopy));
+  }
+
+  private List<String> placesOf(Stream<LostRange> some) {
+    return some.map(
+            range -> partition + ", " + new OffsetRange(range.startOffset(), range.endOffset()))
         .toList();
   }
 }

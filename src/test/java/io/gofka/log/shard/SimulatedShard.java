@@ -10,6 +10,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -174,6 +175,10 @@ public final class SimulatedShard {
 
   public void scrub() {
     ask(LogAddresses.LOG_SCRUB, new ScrubLogs(Optional.empty()), begun -> {});
+  }
+
+  public void giveUp(GiveUpRecords request, Consumer<GiveUpRecords.Lost> reply) {
+    ask(LogAddresses.LOG_GIVE_UP, request, reply);
   }
 
   public void onFollowerMessages(int followerId, long brokerEpoch, List<FollowerMessage> messages) {

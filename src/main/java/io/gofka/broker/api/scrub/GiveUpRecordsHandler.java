@@ -78,7 +78,12 @@ public final class GiveUpRecordsHandler implements ApiHandler<GiveUpRecordsReque
         .errorMessage(lost.refusal().orElse(null))
         .lost(
             lost.ranges().stream()
-                .map(it -> new LostRange().startOffset(it.startOffset()).endOffset(it.endOffset()))
+                .map(
+                    it ->
+                        new LostRange()
+                            .startOffset(it.startOffset())
+                            .endOffset(it.endOffset())
+                            .hasUnfittingCopy(lost.unfitting().contains(it)))
                 .toList());
   }
 

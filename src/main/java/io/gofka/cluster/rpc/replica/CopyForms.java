@@ -48,6 +48,7 @@ public final class CopyForms
         .setExpiredEndOffset(copy.source().expiredEndOffset())
         .setReplacingEndOffset(copy.source().replacingEndOffset())
         .setDamaged(copy.source().isDamaged())
+        .setSegmentsHash(copy.source().segmentsHash())
         .build();
   }
 
@@ -70,6 +71,7 @@ public final class CopyForms
             reply.getCleanOffset(),
             reply.getExpiredEndOffset(),
             reply.getReplacingEndOffset(),
-            reply.getDamaged()));
+            reply.getDamaged(),
+            reply.getSegmentsHash()));
   }
 }

@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Reads ranges of a log in order: intact batches from its own disk, and damaged batches from the
@@ -26,9 +27,10 @@ import java.util.function.Consumer;
 final class CopyWalk {
   /**
    * @param lost ascending, and not adjacent
+   * @param copied the offsets that other sources have given; ascending, and not adjacent
    * @param problem why the walk has ended early, as a sentence
    */
-  record Result(List<OffsetRange> lost, Optional<String> problem) {}
+  record Result(List<OffsetRange> lost, List<OffsetRange> copied, Optional<String> problem) {}
 
   private final Loop loop;
   private final CopySources sources;
@@ -38,6 +40,8 @@ final class CopyWalk {
   private final Consumer<Result> ended;
   private final Deque<OffsetRange> ranges = new ArrayDeque<>();
   private final Deque<OffsetRange> lost = new ArrayDeque<>();
+  private final Deque<OffsetRange> copied = new ArrayDeque<>();
+  private LongPredicate emptiesAborted = at -> false;
   private long offset;
   private boolean isCancelled;
 
@@ -61,6 +65,16 @@ final class CopyWalk {
   void start(List<OffsetRange> ascending) {
     ranges.addAll(ascending);
     proceedSoon();
+  }
+
+  /** At these offsets, which must be decided, other sources leave aborted records out. */
+  void emptyAborted(LongPredicate offsets) {
+    emptiesAborted = offsets;
+  }
+
+  private static void append(Deque<OffsetRange> all, long startOffset, long endOffset) {
+    boolean isAdjacent = !all.isEmpty() && all.getLast().endOffset() == startOffset;
+    all.add(new OffsetRange(isAdjacent ? all.removeLast().startOffset() : startOffset, endOffset));
   }
 
   /** Everything below it is read. */
@@ -95,7 +109,7 @@ final class CopyWalk {
   }
 
   private void fail(String problem) {
-    ended.accept(new Result(List.of(), Optional.of(problem)));
+    ended.accept(new Result(List.of(), List.of(), Optional.of(problem)));
   }
 
   private void proceed() {
@@ -106,7 +120,7 @@ final class CopyWalk {
     if (lost.size() > GiveUpRecords.MAX_RANGES) {
       fail("More than " + GiveUpRecords.MAX_RANGES + " ranges are lost. Restore a backup.");
     } else if (ranges.isEmpty()) {
-      ended.accept(new Result(List.copyOf(lost), Optional.empty()));
+      ended.accept(new Result(List.copyOf(lost), List.copyOf(copied), Optional.empty()));
     } else {
       offset = Math.max(offset, ranges.element().startOffset());
       new Step().askNext();
@@ -116,7 +130,8 @@ final class CopyWalk {
   /** Asks one source after the other for the next offset. */
   private final class Step {
     private final CopyBatches request =
-        new CopyBatches(partition.id(), offset, ranges.element().endOffset(), false);
+        new CopyBatches(
+            partition.id(), offset, ranges.element().endOffset(), emptiesAborted.test(offset));
     private final Iterator<Holder> remaining =
         sources.of(partition, offset).stream()
             .sorted(Comparator.comparing(source -> !source.equals(sources.own())))
@@ -129,9 +144,7 @@ final class CopyWalk {
         Holder source = remaining.next();
         sources.ask(source, partition, request, copy -> whileValid(() -> onAnswer(source, copy)));
       } else if (uncertain.isEmpty()) {
-        boolean isAdjacent = !lost.isEmpty() && lost.getLast().endOffset() == offset;
-        lost.add(
-            new OffsetRange(isAdjacent ? lost.removeLast().startOffset() : offset, lostEndOffset));
+        append(lost, offset, lostEndOffset);
         offset = lostEndOffset;
         proceedSoon();
       } else {
@@ -149,6 +162,9 @@ final class CopyWalk {
           && answer.get().covers(offset)
           && !(source.isSetAside() && answer.get().leaderEpoch() == LeaderEpochs.NONE)) {
         batches.get().forEach(visitor);
+        if (!source.equals(sources.own())) {
+          append(copied, offset, answer.get().endOffset());
+        }
         offset = answer.get().endOffset();
         proceedSoon();
         return;

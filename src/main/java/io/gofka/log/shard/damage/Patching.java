@@ -1,8 +1,11 @@
 package io.gofka.log.shard.damage;
 
 import io.gofka.common.OffsetRange;
+import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.shard.damage.CopySources.Holder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -82,13 +85,30 @@ final class Patching {
             askNext(range, remaining, done);
           }
         };
+    collect(remaining.next(), range, range.startOffset(), Unpooled.buffer(), onResult);
+  }
+
+  /** The index proves only a whole range, which may need several answers. */
+  private void collect(
+      Holder source, OffsetRange range, long offset, ByteBuf batches, Consumer<Boolean> onResult) {
     asking.ask(
-        remaining.next(),
-        range,
-        answer ->
-            answer
-                .filter(copy -> copy.covers(range.startOffset()))
-                .ifPresentOrElse(
-                    copy -> writing.write(range, copy, onResult), () -> onResult.accept(false)));
+        source,
+        new OffsetRange(offset, range.endOffset()),
+        answer -> {
+          if (answer.isEmpty() || !answer.get().covers(offset)) {
+            onResult.accept(false);
+            return;
+          }
+          Copy last = answer.get();
+          batches.writeBytes(last.batches().slice());
+          long end = last.endOffset();
+          if (end < range.endOffset() && batches.readableBytes() < CopyBatches.MAX_BYTES) {
+            collect(source, range, end, batches, onResult);
+          } else {
+            var all =
+                new Copy(range.startOffset(), end, batches, last.leaderEpoch(), last.source());
+            writing.write(range, all, onResult);
+          }
+        });
   }
 }

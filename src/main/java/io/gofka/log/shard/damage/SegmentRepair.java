@@ -13,6 +13,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
 import io.gofka.log.shard.damage.CopySources.Holder;
+import io.gofka.log.shard.damage.GuidedRepair.Guide;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardPools;
@@ -21,19 +22,25 @@ import io.gofka.platform.bus.Loop;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and asks the
  * sources for each damaged range. The segment is replaced only if all its damage is repaired.
  * Otherwise {@link Patching} repairs the other ranges in the old segment.
+ *
+ * <p>A copy that doesn't fit the {@link CopyRules} is made to fit, by a {@link CopyCompaction} or a
+ * {@link GuidedRepair}.
  */
 final class SegmentRepair {
   /** How an attempt has ended. */
@@ -47,6 +54,9 @@ final class SegmentRepair {
   /** The log was needed for something else. */
   record Interrupted() implements Outcome {}
 
+  /** The guide has changed, is damaged itself, or doesn't answer. */
+  record Unguided() implements Outcome {}
+
   record Failed(Throwable cause) implements Outcome {}
 
   /**
@@ -55,6 +65,7 @@ final class SegmentRepair {
    * @param silent the sources that didn't answer
    * @param undamaged the sources that have answered, and know of no damage in their log
    * @param unfitting the sources that have the offsets, but with another history or compaction
+   * @param guides those of them with which a {@link GuidedRepair} may succeed
    * @param patches what was repaired nevertheless
    */
   record Uncopied(
@@ -62,12 +73,31 @@ final class SegmentRepair {
       Set<Integer> silent,
       Set<Integer> undamaged,
       Set<Integer> unfitting,
+      List<Guide> guides,
       Patching.Result patches)
-      implements Outcome {}
+      implements Outcome {
+    /** The same after the guides are tried, and the patches are noted. */
+    Uncopied exhausted() {
+      var noted = new Patching.Result(List.of(), patches.nextOffset());
+      return new Uncopied(range, silent, undamaged, unfitting, List.of(), noted);
+    }
+  }
 
   /** The parts of the shard that a repair uses. */
   record Parts(
-      Loop loop, ShardWork work, ShardFailures failures, SegmentHolds holds, CopySources sources) {}
+      Loop loop,
+      ShardWork work,
+      ShardFailures failures,
+      SegmentHolds holds,
+      CopySources sources,
+      Supplier<UUID> uniqueIds) {}
+
+  private enum Purpose {
+    REPAIR,
+    GUIDED_REPAIR,
+    /** Only removes what the guide lacks, from a segment before the damage. */
+    COMPACTION
+  }
 
   private final Parts parts;
   private final ShardPartition partition;
@@ -80,8 +110,17 @@ final class SegmentRepair {
   private final Optional<GivenUp> givenUp;
   private final List<OffsetRange> gaps = new ArrayList<>();
   private final MarkerCheck markers;
+  private Purpose purpose = Purpose.REPAIR;
+  // The log has no record up to the rewrite's place that this replica lacks.
+  private Optional<Guide> guide = Optional.empty();
   private long patchOffset;
   private boolean isAsking;
+
+  static boolean mayBegin(Parts parts, ShardPartition partition) {
+    return parts.holds.mayHold(partition)
+        && !partition.log().compaction().isSwapping()
+        && !partition.appends().isWriting();
+  }
 
   /** Holds the log's segments until {@code ended} is called. */
   SegmentRepair(
@@ -112,23 +151,80 @@ final class SegmentRepair {
     patchOffset = nextPatchOffset;
     uncopied
         .filter(range -> range.endOffset() > log.logStartOffset())
-        .ifPresentOrElse(range -> new Search(range, true).askNext(), this::copyIntact);
+        .ifPresentOrElse(range -> new Search(range, true).start(), this::copyIntact);
+  }
+
+  /** All earlier segments are compacted like the guide. */
+  void startGuided(Guide ahead) {
+    purpose = Purpose.GUIDED_REPAIR;
+    guide = Optional.of(ahead);
+    copyIntact();
+  }
+
+  /** The same for a segment without known damage. */
+  void startCompacting(Guide ahead) {
+    purpose = Purpose.COMPACTION;
+    guide = Optional.of(ahead);
+    copyIntact();
   }
 
   private void copyIntact() {
-    if (rewrite.isAtEnd()) {
+    if (rewrite.isAtEnd() && purpose == Purpose.COMPACTION && !rules.hasRemovals()) {
+      discard(new Repaired(rewrite.offsets(), List.of()));
+    } else if (rewrite.isAtEnd()) {
       onWorker(rewrite::complete, this::install);
+    } else if (guide.isPresent()) {
+      onWorker(rewrite::next, this::onNext);
+    } else if (purpose == Purpose.COMPACTION) {
+      discard(new Unguided());
     } else {
       onWorker(
           rewrite::copyIntact, damage -> damage.ifPresentOrElse(this::onDamage, this::copyIntact));
     }
   }
 
+  private void onNext(SegmentRewrite.Next next) {
+    OffsetRange range = next.offsets();
+    if (!next.isIntact()) {
+      onDamage(range);
+    } else if (range.endOffset() <= log.logStartOffset()) {
+      onWorker(rewrite::copyNext, copied -> copyIntact());
+    } else {
+      askCommitted(guide.orElseThrow().source(), range, answer -> onGuideAnswer(range, answer));
+    }
+  }
+
+  private void onGuideAnswer(OffsetRange range, Optional<Copy> answer) {
+    Guide ahead = guide.orElseThrow();
+    long start = range.startOffset();
+    Optional<Copy> usable =
+        answer
+            .filter(copy -> copy.covers(Math.max(start, log.logStartOffset())))
+            .filter(copy -> ahead.hasGiven(ahead.source(), copy) && rules.hasSameHistory(copy))
+            // From there on, the guide's copies lack no tombstone.
+            .filter(copy -> CopyRules.expiredEndOffset(start, copy) > 0);
+    if (usable.isEmpty()) {
+      guide = Optional.empty();
+      copyIntact();
+      return;
+    }
+    onWorker(
+        () -> rewrite.copySurviving(usable.get()),
+        hasRemoved -> {
+          if (hasRemoved) {
+            rules.onRemoved(start, usable.get());
+          }
+          copyIntact();
+        });
+  }
+
   private void onDamage(OffsetRange range) {
     parts.failures.onDamage(partition, segment, List.of(range));
     long end = range.endOffset();
-    if (end > log.logStartOffset()) {
-      new Search(range, false).askNext();
+    if (end > log.logStartOffset() && purpose == Purpose.COMPACTION) {
+      discard(new Interrupted()); // This damage is repaired first.
+    } else if (end > log.logStartOffset()) {
+      new Search(range, false).start();
     } else { // The records are deleted anyway.
       var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
       onWorker(() -> rewrite.fill(nothing, true), filled -> copyIntact());
@@ -136,8 +232,12 @@ final class SegmentRepair {
   }
 
   private void fill(Search search, Copy copy, boolean mayDiffer, Runnable refused) {
+    fill(search, copy, () -> rewrite.fill(copy, mayDiffer), refused);
+  }
+
+  private void fill(Search search, Copy copy, Callable<Filled> filling, Runnable refused) {
     onWorker(
-        () -> rewrite.fill(copy, mayDiffer),
+        filling,
         filled -> {
           if (filled == Filled.REFUSED) {
             refused.run();
@@ -146,11 +246,13 @@ final class SegmentRepair {
           if (filled == Filled.EQUIVALENT) {
             rules.onTaken(search.range.startOffset(), copy);
           }
+          guide = guide.filter(ahead -> ahead.hasGiven(search.source, copy));
           copyIntact();
         });
   }
 
   private void leaveGap(Copy gap) {
+    guide = Optional.empty();
     onWorker(
         () -> {
           rewrite.keepDamagedBytes();
@@ -209,9 +311,18 @@ final class SegmentRepair {
   }
 
   private void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
+    ask(source, range, isCompacted(range) || guide.isPresent(), answered);
+  }
+
+  private void askCommitted(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
+    ask(source, range, true, answered);
+  }
+
+  private void ask(
+      Holder source, OffsetRange range, boolean emptiesAborted, Consumer<Optional<Copy>> answered) {
     isAsking = true;
     var request =
-        new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), isCompacted(range));
+        new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), emptiesAborted);
     parts.sources.ask(
         source, partition, request, answer -> whenAnswered(() -> answered.accept(answer)));
   }
@@ -258,7 +369,7 @@ final class SegmentRepair {
   }
 
   /** Asks one source after the other for the beginning of a range. */
-  private final class Search {
+  private final class Search implements CopyCompaction.Steps {
     private final OffsetRange range;
     // Only finds out whether an attempt is worth while.
     private final boolean isProbe;
@@ -266,15 +377,27 @@ final class SegmentRepair {
     private final SortedSet<Integer> silent = new TreeSet<>();
     private final SortedSet<Integer> undamaged = new TreeSet<>();
     private final SortedSet<Integer> unfitting = new TreeSet<>();
+    private final List<Guide> guides = new ArrayList<>();
     private Holder source;
 
     Search(OffsetRange range, boolean isProbe) {
       this.range = range;
       this.isProbe = isProbe;
-      this.remaining = parts.sources.of(partition, range.startOffset()).iterator();
+      this.remaining =
+          parts.sources.of(partition, range.startOffset()).stream()
+              .sorted(Comparator.comparing(it -> !guide.map(Guide::source).equals(Optional.of(it))))
+              .iterator();
     }
 
-    void askNext() {
+    void start() {
+      if (givenUp.filter(lost -> lost.takesCopyOf(range)).isPresent()) {
+        onNoCopy();
+      } else {
+        askNext();
+      }
+    }
+
+    private void askNext() {
       if (!remaining.hasNext()) {
         onNoCopy();
         return;
@@ -298,6 +421,7 @@ final class SegmentRepair {
     private void patchOtherRanges() {
       List<OffsetRange> others =
           log.damage().ranges().stream()
+              .filter(each -> purpose == Purpose.REPAIR) // A guided repair follows the patches.
               .filter(each -> each.countBetween(segment.baseOffset(), segment.endOffset()) > 0)
               .filter(each -> !each.contains(range.startOffset()))
               .map(
@@ -310,7 +434,8 @@ final class SegmentRepair {
               each -> parts.sources.of(partition, each.startOffset()),
               SegmentRepair.this::ask,
               (each, copy, done) -> onWorker(() -> rewrite.patch().write(each, copy), done),
-              patches -> discard(new Uncopied(range, silent, undamaged, unfitting, patches)))
+              patches ->
+                  discard(new Uncopied(range, silent, undamaged, unfitting, guides, patches)))
           .start(others, patchOffset);
     }
 
@@ -342,22 +467,69 @@ final class SegmentRepair {
     private void onCopy(Copy copy) {
       boolean isAllowed = mayDiffer(copy);
       if (isProbe) {
-        probe(copy, isAllowed);
+        probe(copy, isAllowed || mayBeMadeToFit(copy));
       } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
         // The very same batches need no check, which reads the whole log before them.
-        fill(this, copy, false, () -> checkMarkers(copy));
+        fill(this, copy, false, () -> fillIfMarked(copy));
       } else {
-        fill(this, copy, isAllowed, this::onUnfitting);
+        fill(this, copy, isAllowed, () -> makeFit(copy));
       }
     }
 
     private boolean mayDiffer(Copy copy) {
       // The bucket doesn't tell how its records were compacted.
       boolean isUnknown = source.isBucket() && isCompacted(range);
-      // A lagging follower would drop its log, which may have the only copy of earlier damage.
-      boolean expiresTooEarly =
-          CopyRules.expiredEndOffset(range.startOffset(), copy) > 0 && hasEarlierDamage();
-      return !isUnknown && !expiresTooEarly && rules.allow(range.startOffset(), copy);
+      return !isUnknown && !expiresTooEarly(copy) && rules.allow(range.startOffset(), copy);
+    }
+
+    /** A lagging follower would drop its log, which may have the only copy of earlier damage. */
+    private boolean expiresTooEarly(Copy copy) {
+      return mayLackExpired(copy) && hasEarlierDamage();
+    }
+
+    private boolean mayLackExpired(Copy copy) {
+      return CopyRules.expiredEndOffset(range.startOffset(), copy) > 0;
+    }
+
+    private boolean mayBeMadeToFit(Copy copy) {
+      return !source.isBucket()
+          && !source.isSetAside()
+          && !expiresTooEarly(copy)
+          && rules.hasSameHistory(copy)
+          && (mayLackExpired(copy) || rules.mayBringBack(range.startOffset(), copy));
+    }
+
+    private void makeFit(Copy copy) {
+      if (!mayBeMadeToFit(copy)) {
+        onUnfitting();
+      } else if (rules.mayBringBack(range.startOffset(), copy)) {
+        new CopyCompaction(
+                log,
+                rules,
+                this,
+                copy,
+                rest -> rest.ifPresentOrElse(this::onCopy, this::onUnfitting))
+            .start(parts.uniqueIds.get());
+      } else if (guide.filter(ahead -> ahead.hasGiven(source, copy)).isPresent()) {
+        // A guide that has given records up may have its markers at other offsets.
+        checkMarkers(
+            copy,
+            () -> fill(this, copy, () -> rewrite.fillAfterSurviving(copy), this::onUnfitting),
+            this::onUnfitting);
+      } else {
+        guides.add(new Guide(source, copy.source().segmentsHash()));
+        onUnfitting();
+      }
+    }
+
+    @Override
+    public void askCommitted(OffsetRange later, Consumer<Optional<Copy>> answered) {
+      SegmentRepair.this.askCommitted(source, later, answered);
+    }
+
+    @Override
+    public <T> void onWorker(Callable<T> step, Consumer<T> done) {
+      SegmentRepair.this.onWorker(step, done);
     }
 
     private boolean hasEarlierDamage() {
@@ -376,10 +548,13 @@ final class SegmentRepair {
           });
     }
 
-    private void checkMarkers(Copy copy) {
+    private void fillIfMarked(Copy copy) {
+      checkMarkers(copy, () -> fill(this, copy, true, () -> makeFit(copy)), () -> makeFit(copy));
+    }
+
+    private void checkMarkers(Copy copy, Runnable passed, Runnable failed) {
       isAsking = true;
-      markers.run(
-          copy, hasPassed -> whenAnswered(() -> fill(this, copy, hasPassed, this::onUnfitting)));
+      markers.run(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
     }
 
     void onUnfitting() {

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
  */
 public final class ShardCopies {
   /** A replica that can't tell must not pass for a replica without damage. */
-  private static final Source UNREADABLE = new Source(0, 0, 0, true);
+  private static final Source UNREADABLE = new Source(0, 0, 0, true, 0);
 
   private final PartitionTable table;
   private final ShardWork work;
@@ -108,7 +108,7 @@ public final class ShardCopies {
     // Batches below the log start help as long as they exist, but some may be missing.
     long first = Math.max(request.startOffset(), log.segments().get(0).baseOffset());
     long start = Math.max(first, log.logStartOffset());
-    long available = request.emptiesAborted() ? log.lastStableOffset() : log.batchesEndOffset();
+    long available = request.emptiesAborted() ? decidedEndOffset(log) : log.batchesEndOffset();
     long end = Math.min(request.endOffset(), available);
     if (end <= start) {
       reply.accept(Copy.none(request.endOffset(), source));
@@ -157,13 +157,24 @@ public final class ShardCopies {
         refuse);
   }
 
+  /**
+   * The outcome of each transaction below it is known. The high watermark is no limit: a restarted
+   * replica lacks it until it follows again, which may have to wait for the asking leader's repair.
+   */
+  private static long decidedEndOffset(PartitionLog log) {
+    long unstable = log.producers().firstUnstableOffset().orElse(Long.MAX_VALUE);
+    long known = Math.max(log.lastStableOffset(), log.compaction().firstDirtyOffset());
+    return Math.max(known, Math.min(unstable, log.batchesEndOffset()));
+  }
+
   private static Source sourceOf(PartitionLog log) {
     Removals removals = log.compaction().removals();
     return new Source(
         log.compaction().firstDirtyOffset(),
         removals.expiredEndOffset(),
         removals.replacingEndOffset(),
-        !log.damage().isEmpty());
+        !log.damage().isEmpty(),
+        log.compaction().segmentsHash());
   }
 
   private static Copy copyOf(PartitionLog log, long start, long end, ByteBuf bytes, Source source) {

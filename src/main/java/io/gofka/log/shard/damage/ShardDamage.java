@@ -22,7 +22,9 @@ import io.gofka.platform.disk.Disk;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -46,13 +48,14 @@ public final class ShardDamage {
       ShardAborts aborts,
       ShardTier tier,
       SegmentHolds holds,
+      Supplier<UUID> uniqueIds,
       List<Disk> logDirectories) {
     this.table = table;
     this.work = work;
     this.scrubs = new ShardScrubs(table, loop, work, failures, ledger);
     this.copies = new ShardCopies(table, work, failures, aborts, logDirectories);
     var sources = new CopySources(table, loop, tier, copies);
-    var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources);
+    var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources, uniqueIds);
     this.repairs = new ShardRepairs(table, parts, ledger);
     this.losses = new ShardLosses(table, parts, repairs);
   }

@@ -8,16 +8,22 @@ import io.gofka.log.partition.RestoredMarkers;
 import io.gofka.log.shard.damage.SegmentRepair.Parts;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Names the damaged offsets that have no good copy, and gives them up when an operator confirms
  * that. Only the leader does so. The other replicas then repair from the leader as usual.
+ *
+ * <p>Offsets whose only copies can't be made to fit are named too. The leader then takes these
+ * copies, so no record is lost, but a deleted key may come back.
  *
  * <p>Nothing is stored before the segments are written anew. After a restart or an election, the
  * operator has to confirm the remaining offsets again.
@@ -44,17 +50,47 @@ final class ShardLosses {
     int leaderEpoch = partition.leaderEpoch();
     Consumer<CopyWalk.Result> onNamed =
         named -> {
-          boolean isWanted = !request.confirmed().isEmpty() && !named.lost().isEmpty();
-          if (isWanted && !request.confirms(named.lost())) {
-            reply.accept(new Lost(named.lost(), Optional.of(UNCONFIRMED)));
+          List<OffsetRange> unfitting = unfitting(partition, named.copied());
+          List<OffsetRange> all = inOrder(named.lost(), unfitting);
+          boolean isWanted = !request.confirmed().isEmpty() && !all.isEmpty();
+          if (isWanted && !request.confirms(all)) {
+            reply.accept(new Lost(all, unfitting, Optional.of(UNCONFIRMED)));
             return;
           }
           if (isWanted && !preparations.containsKey(partition)) {
-            new Preparation(partition, request, leaderEpoch).start();
+            new Preparation(partition, request, leaderEpoch, new UnfittingCopies(unfitting))
+                .start();
           }
-          reply.accept(new Lost(named.lost(), named.problem()));
+          reply.accept(new Lost(all, unfitting, named.problem()));
         };
     new CopyWalk(parts.loop(), parts.sources(), partition, batch -> {}, onNamed).start(damaged);
+  }
+
+  /** The outcome of each transaction in a copy must be known. */
+  private List<OffsetRange> unfitting(ShardPartition partition, List<OffsetRange> copied) {
+    if (copied.isEmpty()) {
+      return List.of();
+    }
+    return repairs.withoutFittingCopy(partition).stream()
+        .flatMap(segment -> within(copied, segment))
+        .filter(range -> range.endOffset() <= partition.log().lastStableOffset())
+        .toList();
+  }
+
+  private static Stream<OffsetRange> within(List<OffsetRange> ranges, OffsetRange outer) {
+    return ranges.stream()
+        .filter(it -> it.countBetween(outer.startOffset(), outer.endOffset()) > 0)
+        .map(
+            it ->
+                new OffsetRange(
+                    Math.max(it.startOffset(), outer.startOffset()),
+                    Math.min(it.endOffset(), outer.endOffset())));
+  }
+
+  private static List<OffsetRange> inOrder(List<OffsetRange> some, List<OffsetRange> others) {
+    return Stream.concat(some.stream(), others.stream())
+        .sorted(Comparator.comparingLong(OffsetRange::startOffset))
+        .toList();
   }
 
   /** What is still to be read, as if scrubs did it. */
@@ -70,9 +106,12 @@ final class ShardLosses {
     private final PartitionLog log;
     private final GiveUpRecords request;
     private final int leaderEpoch;
+    private final UnfittingCopies copies;
     private Optional<CopyWalk> walk = Optional.empty();
 
-    Preparation(ShardPartition partition, GiveUpRecords request, int leaderEpoch) {
+    Preparation(
+        ShardPartition partition, GiveUpRecords request, int leaderEpoch, UnfittingCopies copies) {
+      this.copies = copies;
       this.partition = partition;
       this.log = partition.log();
       this.request = request;
@@ -101,25 +140,54 @@ final class ShardLosses {
                   parts.loop(),
                   parts.sources(),
                   partition,
-                  markers::onBatch,
+                  batch -> {
+                    markers.onBatch(batch, copies.contains(batch.lastOffset()));
+                    copies.onBatch(batch);
+                  },
                   read ->
                       read.problem()
                           .ifPresentOrElse(this::fail, () -> onRead(read.lost(), markers))));
-      walk.get().start(List.of(all));
+      walk.get().emptyAborted(copies::contains);
+      walk.get().start(splitAtDamage(all));
+    }
+
+    /** Another replica's answer must not reach into intact batches: it may have fewer records. */
+    private List<OffsetRange> splitAtDamage(OffsetRange all) {
+      var ends = new TreeSet<>(List.of(all.endOffset()));
+      for (OffsetRange range : inOrder(log.damage().ranges(), copies.ranges())) {
+        ends.add(range.startOffset());
+        ends.add(range.endOffset());
+      }
+      List<OffsetRange> pieces = new ArrayList<>();
+      long offset = all.startOffset();
+      for (long end : ends.subSet(offset, false, all.endOffset(), true)) {
+        pieces.add(new OffsetRange(offset, end));
+        offset = end;
+      }
+      return pieces;
     }
 
     private void onRead(List<OffsetRange> lost, RestoredMarkers markers) {
-      var placed = markers.place(lost, partition.visibleStartOffset());
-      if (!request.confirms(lost)) {
+      markers.takeReplaced(lost).forEach(it -> copies.remove(it.producerId(), it.offsets()));
+      var placed = markers.place(inOrder(lost, copies.gaps()), partition.visibleStartOffset());
+      List<OffsetRange> all = inOrder(lost, copies.ranges());
+      if (!request.confirms(lost)
+          || copies.ranges().stream()
+              .anyMatch(range -> within(lost, range).findAny().isPresent())) {
         fail(UNCONFIRMED);
-      } else if (!lost.stream().allMatch(log.damage()::isKnown)) {
+      } else if (copies.isTooLarge()) {
+        fail(
+            "The copies that don't fit have more than %s MiB. Restore a backup."
+                .formatted(UnfittingCopies.MAX_BYTES >> 20));
+      } else if (!all.stream().allMatch(log.damage()::isKnown)) {
         fail("Some of the offsets were repaired meanwhile. Run the command again.");
       } else if (placed.isEmpty()) {
         fail("The lost offsets have no room for the missing transaction markers.");
       } else {
         preparations.remove(partition);
         long compactedEnd = log.compaction().removals().replacingEndOffset();
-        repairs.giveUp(partition, new GivenUp(log, leaderEpoch, lost, placed.get(), compactedEnd));
+        repairs.giveUp(
+            partition, new GivenUp(log, leaderEpoch, all, placed.get(), copies, compactedEnd));
       }
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -64,8 +65,8 @@ final class ShardRepairs {
     }
   }
 
-  /** The range for which a segment's last repair had no copy, and since when a copy is lacking. */
-  private record Lack(OffsetRange range, long sinceMs, long nextPatchOffset) {}
+  /** How a segment's last repair has lacked a copy, and since when a copy is lacking. */
+  private record Lack(Uncopied uncopied, long sinceMs) {}
 
   private final PartitionTable table;
   private final Loop loop;
@@ -126,6 +127,26 @@ final class ShardRepairs {
     return plan.map(it -> it.problems.get(baseOffset)).map(problem -> problem + note);
   }
 
+  /**
+   * The offsets of the first damaged segment, if all its copies are unfitting, and no other replica
+   * can take over. Later segments may be repairable once this segment is repaired.
+   */
+  Optional<OffsetRange> withoutFittingCopy(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    List<Integer> isr = partition.image().isr();
+    return log.damage().ranges().stream()
+        .findFirst()
+        .map(first -> log.reader().segmentFor(first.startOffset()))
+        .filter(
+            segment ->
+                planOf(partition)
+                    .flatMap(plan -> lackOf(plan, segment))
+                    .filter(it -> it.silent().isEmpty() && !it.unfitting().isEmpty())
+                    .filter(it -> isr.stream().noneMatch(it.undamaged()::contains))
+                    .isPresent())
+        .map(segment -> new OffsetRange(segment.baseOffset(), segment.endOffset()));
+  }
+
   private Optional<Plan> planOf(ShardPartition partition) {
     return Optional.ofNullable(plans.get(partition));
   }
@@ -164,10 +185,7 @@ final class ShardRepairs {
 
   private void attempt(Plan plan) {
     ShardPartition partition = plan.partition;
-    if (!isDamaged(partition)
-        || !parts.holds().mayHold(partition)
-        || partition.log().compaction().isSwapping()
-        || partition.appends().isWriting()) {
+    if (!isDamaged(partition) || !SegmentRepair.mayBegin(parts, partition)) {
       endAttempt(plan);
       return;
     }
@@ -186,17 +204,21 @@ final class ShardRepairs {
         endAttempt(plan);
         return;
       }
-      Optional<Lack> lack = Optional.ofNullable(plan.lacks.get(segment.baseOffset()));
+      Optional<Uncopied> lack = lackOf(plan, segment);
       new SegmentRepair(
               parts,
               partition,
               segment,
               plan.givenUp,
               outcome -> onEnded(plan, segment, offset, outcome))
-          .start(lack.map(Lack::range), lack.map(Lack::nextPatchOffset).orElse(0L));
+          .start(lack.map(Uncopied::range), lack.map(it -> it.patches().nextOffset()).orElse(0L));
     } catch (IOException failure) {
       onEnded(plan, segment, offset, new Failed(failure));
     }
+  }
+
+  private static Optional<Uncopied> lackOf(Plan plan, Segment segment) {
+    return Optional.ofNullable(plan.lacks.get(segment.baseOffset())).map(Lack::uncopied);
   }
 
   private static long nextDamagedOffset(Plan plan) {
@@ -224,8 +246,14 @@ final class ShardRepairs {
         onRepaired(
             plan, new OffsetRange(start, repaired.offsets().endOffset()), repaired.givenUp());
       } else if (outcome instanceof Uncopied uncopied) {
-        plan.nextOffset = segment.endOffset();
         uncopied.patches().repaired().forEach(range -> onPatched(plan, range));
+        if (!uncopied.guides().isEmpty()) {
+          Consumer<Outcome> ended = guided -> onEnded(plan, segment, offset, guided);
+          new GuidedRepair(parts, plan.partition, segment, plan.givenUp, uncopied, ended)
+              .tryNextGuide();
+          return;
+        }
+        plan.nextOffset = segment.endOffset();
         onUncopied(plan, segment, uncopied);
       } else if (outcome instanceof Failed failed) {
         plan.nextOffset = segment.endOffset();
@@ -270,8 +298,7 @@ final class ShardRepairs {
     plan.lacks.keySet().removeIf(base -> base < partition.log().segments().get(0).baseOffset());
     Lack before = plan.lacks.get(segment.baseOffset());
     long sinceMs = before == null ? loop.nowMs() : before.sinceMs;
-    plan.lacks.put(
-        segment.baseOffset(), new Lack(uncopied.range(), sinceMs, uncopied.patches().nextOffset()));
+    plan.lacks.put(segment.baseOffset(), new Lack(uncopied, sinceMs));
     if (!plan.problems.containsKey(segment.baseOffset())) {
       plan.backoff.reset(); // The next segment may not have had its attempt either.
     }

@@ -11,11 +11,13 @@
  *       the damaged batches from the {@link CopySources}: the {@link ShardCopies} of other
  *       replicas, the bucket, or logs that are set aside. A damaged replica gives its intact
  *       batches too. If a range has no copy, {@link Patching} repairs the other ranges in the old
- *       segment.
+ *       segment. If the replicas have compacted differently, a {@link CopyCompaction} or a {@link
+ *       GuidedRepair} first removes the records that only one of them still has.
  *   <li>A repair that finds no usable copy is tried again for as long as the damage exists. If
  *       another in-sync replica has no damage, the replica is set aside after a while, and copied
  *       again. A leader that the ISR needs only hands over.
- *   <li>If no source has a good copy, an operator can give the offsets up: see {@link ShardLosses}.
+ *   <li>If no source has a good copy that fits, an operator can give the offsets up: see {@link
+ *       ShardLosses}.
  * </ol>
  */
 package io.gofka.log.shard.damage;

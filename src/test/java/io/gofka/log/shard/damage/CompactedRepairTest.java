@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.OffsetRange;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
@@ -25,6 +27,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two replicas that have compacted differently. A damaged header costs a whole segment here, and
@@ -216,7 +220,7 @@ class CompactedRepairTest {
   }
 
   @Test
-  void copyWithAValueWhoseTombstoneHasExpiredHereIsRefused() throws IOException {
+  void valueWhoseTombstoneHasExpiredHereIsRemovedFromTheCopy() throws IOException {
     put("key", "old");
     long kept = keep();
     finishSegment();
@@ -225,15 +229,13 @@ class CompactedRepairTest {
     compactUntilTombstonesExpire(1);
 
     damageAndRepair(1, kept);
-    assertEquals(1, shards.damage(1).size());
 
-    assertTrue(compact(2));
-    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
     assertSameTable();
+    assertTrue(hasRecordAt(1, kept));
   }
 
   @Test
-  void copyWithoutATombstoneThatIsStillNeededHereIsRefused() {
+  void valueIsRemovedBeforeACopyWithoutItsTombstoneIsTaken() throws IOException {
     put("key", "old");
     finishSegment();
     long tombstone = delete("key");
@@ -242,12 +244,103 @@ class CompactedRepairTest {
 
     damageAndRepair(2, tombstone);
 
-    String problem = shards.report(2).damage().get(0).problem().orElseThrow();
-    assertTrue(problem.contains("The copy from broker 1 doesn't fit this log"), problem);
+    assertSameTable();
   }
 
   @Test
-  void copyWithoutACommitMarkerThatIsStillNeededHereIsRefused() {
+  void valueInTheSegmentOfItsLostTombstoneIsRemovedToo() throws IOException {
+    put("key", "old");
+    long tombstone = delete("key");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+
+    shards.flip(2, tombstone, IN_RECORDS);
+    shards.scrub(2);
+    shards.cluster.advance(2_000);
+
+    assertSameTable();
+  }
+
+  @Test
+  void abortedRecordsAreRemovedBeforeACopyWithoutTheirMarkerIsTaken() throws IOException {
+    shards.putInTransaction(7, "key");
+    finishSegment();
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.putInTransaction(7, "next");
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+    assertFalse(hasRecordAt(1, marker));
+
+    damageAndRepair(2, marker);
+
+    assertSameTable();
+    assertEquals(List.of(), shards.log(2).reader().aborted(0, marker + 1));
+  }
+
+  @Test
+  void replicaThatIsBehindAndDamagedEarlierIsRepairedFirst() throws IOException {
+    put("key", "old");
+    finishSegment();
+    long tombstone = delete("key");
+    finishSegment();
+    put("other", "old");
+    long kept = keep();
+    finishSegment();
+    delete("other");
+    finishSegment();
+    compactUntilTombstonesExpire(1);
+    shards.ruinHeader(2, tombstone);
+    shards.ruinHeader(1, kept);
+
+    shards.scrub(1);
+    shards.scrub(2);
+    shards.cluster.advance(5_000);
+
+    assertSameTable();
+  }
+
+  /** One replica has lost the tombstone, and the other the proof that the value is gone. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void operatorEndsTheWaitWhenNoReplicaKnowsOfADeletion(int ahead) throws IOException {
+    put("key", "old");
+    shards.putInTransaction(7, "replaced");
+    long kept = keep();
+    finishSegment();
+    long tombstone = delete("key");
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    put("replaced", "new");
+    shards.putInTransaction(7, "aborted");
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    keep();
+    finishSegment();
+    compactUntilTombstonesExpire(ahead);
+    shards.cluster.advance(2 * RETENTION_MS);
+    finishSegment();
+    assertTrue(compact(ahead));
+    KeyValues before = KeyValues.of(shards.batches(1));
+    shards.ruinHeader(ahead, kept);
+    shards.ruinHeader(3 - ahead, tombstone);
+    shards.scrub(1);
+    shards.scrub(2);
+    shards.cluster.advance(2_000);
+    String problem = shards.report(1).damage().get(0).problem().orElseThrow();
+    assertTrue(problem.contains("The copy from broker 2 doesn't fit this log"), problem);
+
+    GiveUpRecords.Lost named = shards.giveUp(List.of());
+    assertEquals(1, named.unfitting().size());
+    assertEquals(named.ranges(), named.unfitting());
+    shards.giveUp(named.ranges());
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+
+    assertSameTable();
+    before.values().put("key", "old");
+    assertEquals(before, KeyValues.of(shards.batches(1)));
+  }
+
+  @Test
+  void recordsAreRemovedBeforeACopyWithoutTheirCommitMarkerIsTaken() throws IOException {
     var committed = batch("key", Optional.of("old"));
     committed.producer(7, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
     shards.append(committed.build(), Origin.COORDINATOR);
@@ -264,7 +357,7 @@ class CompactedRepairTest {
 
     damageAndRepair(2, marker);
 
-    assertEquals(1, shards.damage(2).size());
+    assertSameTable();
   }
 
   /** Both replicas have expired a tombstone. Broker 1 is a round ahead, and has removed the key. */
@@ -300,7 +393,7 @@ class CompactedRepairTest {
   }
 
   @Test
-  void copyWithRecordsWhoseCommitMarkerHasExpiredHereIsRefused() {
+  void recordsWhoseCommitMarkerHasExpiredHereAreRemovedFromTheCopy() throws IOException {
     shards.putInTransaction(7, "key");
     long kept = keep();
     finishSegment();
@@ -315,7 +408,7 @@ class CompactedRepairTest {
 
     damageAndRepair(1, kept);
 
-    assertEquals(1, shards.damage(1).size());
+    assertSameTable();
   }
 
   @Test
@@ -402,14 +495,22 @@ class CompactedRepairTest {
   }
 
   @Test
-  void leaderWithoutAFittingCopyHandsOverAndKeepsItsLog() {
-    put("key", "old");
+  void leaderWithoutAFittingCopyHandsOverAndKeepsItsLog() throws IOException {
+    shards.putInTransaction(7, "key");
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
     finishSegment();
-    long tombstone = delete("key");
     finishSegment();
-    compactUntilTombstonesExpire(2);
+    shards.isolate(1);
+    shards.broker(1).restart();
+    shards.cluster.lead("t", 1, 2, 1, 2);
+    // No copy fits a segment whose aborted transactions are unknown.
+    shards.broker(1).disk().delete(LogFiles.index(shards.log(1).folder(), 0));
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
 
-    damageAndRepair(1, tombstone);
+    shards.scrub(1);
+    shards.cluster.advance(2_000);
+    assertEquals(List.of(), shards.giveUp(List.of()).ranges());
     shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS + ShardRepairs.MAX_PAUSE_MS);
 
     assertEquals(Set.of(shards.id), shards.broker(1).host().handedOver);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.segment.Segment;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -297,6 +299,27 @@ class RepairTest {
 
     assertArrayEquals(written, shards.consume(0).array());
     shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  @Test
+  void rangeThatNeedsSeveralAnswersIsRepairedBesideABatchWithoutACopy() throws IOException {
+    shards = new RottingShards(2, Map.of("internal.segment.bytes", "10000000"));
+    shards.append(2);
+    for (int i = 0; i < 5; i++) {
+      var large = RottingShards.batch("key", Optional.of("x".repeat(400_000)));
+      shards.append(large.build(), Origin.CLIENT);
+    }
+    shards.append(1);
+    shards.age();
+    shards.flip(2, 0, IN_RECORDS);
+    for (long offset : List.of(0, 2, 3, 4, 5, 6)) {
+      shards.flip(1, offset, IN_RECORDS);
+    }
+
+    shards.scrub(1);
+    shards.cluster.advance(5_000);
+
+    assertEquals(List.of("0-1"), shards.damage(1));
   }
 
   @Test

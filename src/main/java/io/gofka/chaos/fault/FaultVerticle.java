@@ -92,7 +92,8 @@ public final class FaultVerticle extends BusVerticle {
     if (shard == shards.count()) {
       return refuse(
           "No record was damaged: the broker needs records that another in-sync replica has too,"
-              + " in a topic without compaction. Try again when such a topic has records.");
+              + " in a topic without compaction that doesn't belong to Streams."
+              + " Try again when such a topic has records.");
     }
     return bus.request(LogAddresses.LOG_DAMAGE_BATCH.at(shard), new DamageBatch(Optional.empty()))
         .compose(

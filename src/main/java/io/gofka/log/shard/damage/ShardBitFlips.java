@@ -1,6 +1,7 @@
 package io.gofka.log.shard.damage;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.StreamsTopics;
 import io.gofka.log.message.DamageBatch;
 import io.gofka.log.message.DamageBatch.Damaged;
 import io.gofka.log.message.DamageBatch.Target;
@@ -70,13 +71,14 @@ public final class ShardBitFlips {
                     chosen.log().logStartOffset() + committedRecords(chosen) / 2));
   }
 
-  /** Compaction could replace the damaged segment before the scrub reads it. */
+  /** Compaction or Streams could remove the damaged batch before the scrub reads it. */
   private boolean isSuitable(ShardPartition partition) {
     List<Integer> isr = partition.image().isr();
     return table.isReadable(partition)
         && isr.size() > 1
         && isr.contains(table.brokerId())
         && !partition.config().compact()
+        && !StreamsTopics.hasTypicalEnding(partition.id().topic())
         && partition.log().damage().isEmpty()
         && committedRecords(partition) > 0;
   }

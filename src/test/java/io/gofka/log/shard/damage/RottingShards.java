@@ -50,6 +50,10 @@ final class RottingShards {
   private long nextReadId;
 
   RottingShards(int brokers, Map<String, String> settings) throws IOException {
+    this("t", brokers, settings);
+  }
+
+  RottingShards(String topic, int brokers, Map<String, String> settings) throws IOException {
     this.brokers = brokers;
     cluster = new ReplicatedShards(brokers);
     cluster.start();
@@ -57,8 +61,10 @@ final class RottingShards {
         new HashMap<>(Map.of("internal.segment.bytes", "1000", "index.interval.bytes", "300"));
     all.put("min.insync.replicas", brokers == 1 ? "1" : "2");
     all.putAll(settings);
-    cluster.configure("t", all);
-    id = cluster.lead("t", 1, 1, IntStream.rangeClosed(1, brokers).boxed().toArray(Integer[]::new));
+    cluster.configure(topic, all);
+    id =
+        cluster.lead(
+            topic, 1, 1, IntStream.rangeClosed(1, brokers).boxed().toArray(Integer[]::new));
     connect();
   }
 

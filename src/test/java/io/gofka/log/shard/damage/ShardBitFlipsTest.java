@@ -59,6 +59,14 @@ class ShardBitFlipsTest {
   }
 
   @Test
+  void repartitionTopicIsNotChosen() throws IOException {
+    shards = new RottingShards("shop.by-article.repartition", 3, Map.of());
+    shards.append(10);
+
+    assertEquals(Optional.empty(), flip(Optional.empty()));
+  }
+
+  @Test
   void onlyCopyIsDamagedOnlyByNameAndOnlyOnce() throws IOException {
     start(1);
     assertEquals(Optional.empty(), flip(Optional.empty()));

@@ -86,6 +86,10 @@ public final class ScriptedPartitions {
   public Set<Integer> outOfSync = Set.of();
   public ErrorCode listingOfMoves = ErrorCode.NONE;
   public ErrorCode removalOfSettings = ErrorCode.NONE;
+
+  /** The brokers whose settings can't be read. */
+  public volatile Set<String> undescribed = Set.of();
+
   public boolean othersCancel;
   public int pollsUntilDone = 1;
   public volatile int mostAtOnce;
@@ -274,6 +278,9 @@ public final class ScriptedPartitions {
           new DescribeConfigsResult()
               .resourceType(resource.resourceType())
               .resourceName(resource.resourceName());
+      if (undescribed.contains(resource.resourceName())) {
+        result.errorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code());
+      }
       String prefix = resource.resourceName() + " ";
       settings.forEach(
           (name, value) -> {

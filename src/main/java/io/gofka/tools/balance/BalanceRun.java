@@ -141,9 +141,7 @@ public final class BalanceRun {
               .toList();
       Optional<String> objection =
           move.added().stream()
-              .flatMap(
-                  id ->
-                      now.retention().objection(move.partition().topic(), move.from(), id).stream())
+              .flatMap(id -> byRetention(now.retention(), move, id).stream())
               .findFirst()
               .or(() -> full.isEmpty() ? Optional.empty() : Optional.of(now.noRoomOn(full)));
       if (objection.isPresent()) {
@@ -154,6 +152,12 @@ public final class BalanceRun {
       }
     }
     return harmless;
+  }
+
+  private static Optional<String> byRetention(RetentionGuard guard, Move move, int to) {
+    return guard
+        .whyUnknown(move.from(), to)
+        .or(() -> guard.objection(move.partition().topic(), move.from(), to));
   }
 
   private static Optional<String> objection(Move move, PartitionLayout state) {

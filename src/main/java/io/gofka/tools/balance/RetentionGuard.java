@@ -33,14 +33,26 @@ public final class RetentionGuard {
     this.differ = Set.copyOf(defaults.values()).size() > 1;
   }
 
-  /** Why a broker must not get a replica, with the remedy and without a full stop. */
+  /**
+   * Why a move must not start although no {@link #objection} is known, with the remedy and without
+   * a full stop. Empty if no broker has told its defaults, as when the user may not read them.
+   */
+  Optional<String> whyUnknown(List<Integer> replicas, int to) {
+    boolean knowsBoth =
+        defaults.containsKey(to) && replicas.stream().anyMatch(defaults::containsKey);
+    return knowsBoth || defaults.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "broker %s doesn't tell its retention. Try again"
+                .formatted(defaults.containsKey(to) ? replicas.get(0) : to));
+  }
+
+  /**
+   * Why a broker must not get a replica, with the remedy and without a full stop. Only the brokers
+   * that have told their defaults are compared.
+   */
   public Optional<String> objection(String topic, List<Integer> replicas, int to) {
-    if (!defaults.containsKey(to)) {
-      return replicas.stream().anyMatch(defaults::containsKey)
-          ? Optional.of("broker " + to + " doesn't tell its retention. Try again")
-          : Optional.empty();
-    }
-    if (!differ) {
+    if (!differ || !defaults.containsKey(to)) {
       return Optional.empty();
     }
     return replicas.stream()
@@ -71,7 +83,7 @@ public final class RetentionGuard {
   /** The first objection to any of the brokers, for any of the partitions that may move. */
   public Optional<String> anyObjection(Collection<Placement> partitions, Collection<Integer> to) {
     return to.stream()
-        .filter(id -> differ || !defaults.containsKey(id))
+        .filter(id -> differ)
         .flatMap(
             id ->
                 partitions.stream()

@@ -378,6 +378,21 @@ class BalanceCommandTest {
     assertEquals(own, cluster.settings);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, 3", "1 2, 1"})
+  void moveIsPlannedButNotStartedWhileARetentionIsUnknown(String undescribed, int named)
+      throws Exception {
+    cluster.undescribed = Set.of(undescribed.split(" ", -1));
+
+    assertEquals(0, run("--dry-run", "--drain", "1"), err::toString);
+    assertEquals(
+        Map.of(
+            ScriptedPartitions.partition(0),
+            "broker " + named + " doesn't tell its retention. Try again"),
+        carryOut(movesToThree(1)).refused());
+    assertEquals(0, cluster.mostAtOnce);
+  }
+
   @Test
   void batchIsSkippedWhenItsDiskHasFilledSinceThePlan() throws Exception {
     cluster.usableBytes = 10_000;

@@ -43,6 +43,9 @@ record SettingsDifference(SortedMap<String, String> set, SortedSet<String> remov
     if (written.equals(actual.trim()) || name.endsWith(".name")) {
       return written.equals(actual.trim());
     }
+    if (name.endsWith(".tags")) {
+      return items(wanted).equals(items(actual)); // A tag is a text, also 007 or TRUE.
+    }
     Optional<Boolean> sameNumber =
         isSameAs(Long::valueOf, written, actual)
             .or(() -> isSameAs(Double::valueOf, written, actual));

@@ -76,9 +76,8 @@ class SettingsDifferenceTest {
   private static Optional<String> toldByKafka(ConfigKey<?> key, String written) {
     ConfigDef.Type type = ConfigDef.Type.valueOf(key.type().name());
     boolean isText = type == ConfigDef.Type.STRING || type == ConfigDef.Type.LIST;
-    boolean isOneItem = type == ConfigDef.Type.LIST && !written.matches("\\s*(delete|.*,.*)?");
-    if (isOneItem || (isText && !key.allows(written))) {
-      return Optional.empty(); // No codec, policy or class is called 005.
+    if (isText && !key.allows(written)) {
+      return Optional.empty(); // No codec or policy is called 005.
     }
     try {
       return Optional.of(

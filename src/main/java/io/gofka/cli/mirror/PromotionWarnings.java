@@ -37,6 +37,7 @@ final class PromotionWarnings {
             .toList();
     List<String> locked =
         promoted.stream()
+            .filter(topic -> !topic.equals(TopicImage.SCHEMAS)) // The nodes write it themselves.
             .filter(topic -> writers.stream().noneMatch(it -> it.covers(Acl.Type.TOPIC, topic)))
             .toList();
     return locked.isEmpty()

@@ -89,7 +89,7 @@ public final class Resolution {
     } else if (reader.isUnion()) {
       branch(reader, writer).ifPresent(branch -> add(branch, writer, path));
     } else if (reader.getLogicalType() != null && writer.getLogicalType() != null) {
-      if (!meaning(reader).equals(meaning(writer)) && misread.size() < MAX_FOUND) {
+      if (!unit(reader).equals(unit(writer)) && misread.size() < MAX_FOUND) {
         misread.add(new Misread(path.text(), meaning(writer), meaning(reader)));
       }
     } else if (reader.getType() == writer.getType()) {
@@ -131,6 +131,11 @@ public final class Resolution {
         ? branch.getType() == writer.getType()
             && SchemaCompatibility.schemaNameEquals(branch, writer)
         : writer.getType() == Schema.Type.INT && branch.getType() == Schema.Type.LONG;
+  }
+
+  /** A local timestamp counts in the same unit as the timestamp of the same name. */
+  private static String unit(Schema schema) {
+    return meaning(schema).replace("local-timestamp-", "timestamp-");
   }
 
   private static String meaning(Schema schema) {

@@ -39,5 +39,6 @@ class PromotionWarningsTest {
 
     assertTrue(warning.startsWith("No ACL here allows writing to c1, d1. "), warning);
     assertEquals(Optional.empty(), PromotionWarnings.ofWriters(List.of("a1", "b1"), acls));
+    assertEquals(Optional.empty(), PromotionWarnings.ofWriters(List.of("_schemas"), acls));
   }
 }

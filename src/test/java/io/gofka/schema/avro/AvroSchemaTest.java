@@ -313,6 +313,8 @@ class AvroSchemaTest {
 
     assertEquals(List.of(), reasonsAgainstChange("'long'", millis));
     assertEquals(List.of(), reasonsAgainstChange(millis, "'long'"));
+    assertEquals(
+        List.of(), reasonsAgainstChange(millis, logical("long", "local-timestamp-millis")));
     assertEquals(List.of(), reasonsAgainstChange(decimal(9, 2), decimal(12, 2)));
     assertEquals(List.of(), reasonsAgainstChange(date, "[" + millis + "," + date + "]"));
     assertEquals(List.of(), reasonsAgainstChange(both, both));

@@ -72,8 +72,6 @@
  *       <td>empty; the log has gone on without the segments before that offset</td></tr>
  *   <tr><td>{@code unreported-cut}</td>
  *       <td>empty; recovery has cut off damage, and the start has not reported the loss yet</td></tr>
- *   <tr><td>{@code give-up}</td>
- *       <td>empty, from an operator; a log that waits for a good copy may go on without it</td></tr>
  *   <tr><td>{@code *.damaged}</td>
  *       <td>segments and tails that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
  * </table>

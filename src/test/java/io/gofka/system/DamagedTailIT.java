@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
@@ -71,6 +72,39 @@ class DamagedTailIT {
       zeroBehind(cluster.node(3), 79);
       cluster.start();
       assertEquals(VALUES, read(cluster.bootstrap(), VALUES.size()));
+    }
+  }
+
+  @InLongRuns
+  @Test
+  void replicasThatHaveLostTheSameBatchesGoOnWithTheLongestLog() throws Exception {
+    var settings =
+        BrokerSettings.ofCluster("lost-tails", "128m")
+            .allowingInLog("orders-0: (can't be opened|a power failure or the disk has damaged)");
+    try (Cluster cluster = Cluster.combined(3, settings)) {
+      cluster.start();
+      write(cluster.bootstrap(), List.of(1, 2, 3));
+      cluster.nodes().forEach(Broker::kill);
+      for (Broker node : cluster.nodes()) {
+        zeroBehind(node, 59);
+      }
+      zeroBehind(cluster.node(1), 49);
+      zeroBehind(cluster.node(3), 49);
+      cluster.start();
+      Broker asked = cluster.node(1);
+      String findings = gofka(asked, 3, "doctor");
+      assertHas("orders-0 on broker 2, from offset 50 on", findings);
+      assertHas("gofka scrub orders --give-up", findings);
+      Await.until(
+          "all replicas have searched for a copy",
+          () -> {
+            String plan = DamageCommands.run(asked, "scrub orders --give-up --dry-run").all();
+            return plan.contains("broker 1: orders-0, offsets 40 to 99")
+                && plan.contains("broker 2: orders-0, offsets 50 to 99")
+                && plan.contains("broker 3: orders-0, offsets 40 to 99");
+          });
+      assertHas("on broker 3 no longer waits", gofka(asked, 0, "scrub orders --give-up --yes"));
+      assertEquals(VALUES.subList(0, 50), read(cluster.bootstrap(), 50));
     }
   }
 

@@ -22,6 +22,17 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
   /** Returns the exit code. */
   int carryOut() throws InterruptedException {
     Partial<List<BrokerDamage>> reports = run.scrub();
+    Partial<List<LostRecords>> unopened = WaitingReplicas.find(run, reports.value());
+    var waiting = new WaitingReplicas(run, connection.known(unopened));
+    boolean hasEndedWaits =
+        !unopened.value().isEmpty() && plan.confirms(connection, waiting::print);
+    if (hasEndedWaits) {
+      waiting.giveUp();
+      reports = run.scrub();
+      if (!connection.json()) {
+        waiting.printOutcome(new ScrubReport(reports.value()), connection.out());
+      }
+    }
     Partial<List<LostRecords>> lost = findLost(reports.value());
     boolean isConfirmed =
         !lost.value().isEmpty() && plan.confirms(connection, out -> print(lost.value(), out));
@@ -34,10 +45,11 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     var report = new ScrubReport(connection.known(reports));
     if (connection.json()) {
       JsonObject json = report.json().put("lost", json(lost.value())).put("confirmed", isConfirmed);
+      json.put("waiting", waiting.json()).put("waitingConfirmed", hasEndedWaits);
       connection.out().println(connection.marked(json).encodePrettily());
-    } else if (isConfirmed) {
+    } else if (isConfirmed || hasEndedWaits) {
       report.print(connection);
-      printOutcome(lost.value(), report);
+      printOutcome(isConfirmed ? lost.value() : List.of(), report);
     } else if (lost.value().isEmpty() && lost.faults().isEmpty()) {
       report.print(connection);
       connection.out().println("Nothing was given up.");

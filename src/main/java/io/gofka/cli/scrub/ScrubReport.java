@@ -49,14 +49,21 @@ record ScrubReport(List<BrokerDamage> brokers) {
     brokers.stream()
         .flatMap(broker -> broker.ranges().stream())
         .filter(range -> range.problem().isPresent())
+        .map(DamagedRange::partition)
         .findFirst()
-        .ifPresent(range -> out.println(Printable.of(options.withClusterOptions(range.remedy()))));
+        .or(() -> waitingAtDamage().stream().map(UnscrubbedReplica::partition).findFirst())
+        .map(partition -> options.withClusterOptions(DamagedRange.remedy(partition)))
+        .ifPresent(remedy -> out.println(Printable.of(remedy)));
     if (!hasProblems()) {
       out.println(
           options.isComplete()
               ? "No damage is known."
               : "The brokers in the table know of no damage.");
     }
+  }
+
+  List<UnscrubbedReplica> waitingAtDamage() {
+    return brokers.stream().flatMap(broker -> broker.waitingAtDamage().stream()).toList();
   }
 
   private TextTable table() {
@@ -119,7 +126,9 @@ record ScrubReport(List<BrokerDamage> brokers) {
   }
 
   private static JsonObject replica(UnscrubbedReplica replica) {
-    return partition(replica.partition()).put("problem", replica.problem());
+    JsonObject json = partition(replica.partition()).put("problem", replica.problem());
+    replica.damagedOffset().ifPresent(offset -> json.put("damagedOffset", offset));
+    return json;
   }
 
   private static JsonObject partition(TopicPartition partition) {

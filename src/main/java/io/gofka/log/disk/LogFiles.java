@@ -29,9 +29,6 @@ public final class LogFiles {
   /** An empty file: recovery has cut off damage, and the controller may not know of the loss. */
   public static final String UNREPORTED_CUT = "unreported-cut";
 
-  /** An operator's empty file: a log that waits for a good copy may go on without it. */
-  public static final String GIVE_UP = "give-up";
-
   /** The first bytes of damage at the offset in the name, which a start has overwritten. */
   public static final String REPLACED_HEADER = ".header" + DAMAGED;
 

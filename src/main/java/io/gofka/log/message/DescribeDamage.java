@@ -4,6 +4,7 @@ import io.gofka.common.TopicIdPartition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Asks a shard which of its records are damaged, and how far its scrubs are. Needs no disk.
@@ -80,6 +81,8 @@ public record DescribeDamage(Optional<String> topic) {
 
   /**
    * @param problem a sentence
+   * @param damagedOffset present if the log waits unopened for a good copy from this offset on
    */
-  public record Unscrubbed(TopicIdPartition partition, String problem) {}
+  public record Unscrubbed(
+      TopicIdPartition partition, String problem, OptionalLong damagedOffset) {}
 }

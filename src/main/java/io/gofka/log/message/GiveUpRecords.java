@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Asks a partition's leader which damaged offsets have no good copy anywhere, and lets it give
- * these offsets up.
+ * these offsets up. A replica that waits unopened at damage answers for its own log.
  *
  * @param confirmed the offsets that may be given up; without any, nothing changes
  */

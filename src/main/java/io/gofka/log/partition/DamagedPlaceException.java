@@ -1,6 +1,5 @@
 package io.gofka.log.partition;
 
-import io.gofka.log.disk.LogFiles;
 import java.io.IOException;
 
 /** The opening of a log has stopped at damage, and has left the segments as they are. */
@@ -11,7 +10,7 @@ public final class DamagedPlaceException extends IOException {
 
   DamagedPlaceException(DamagedPlace place) {
     super(
-        "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, create the empty file %s: the log then goes on without the damaged records, or ends before them and sets the rest aside"
+        "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, run `gofka scrub %s --give-up`"
             .formatted(
                 place.path(),
                 place.cut().offset(),
@@ -20,7 +19,7 @@ public final class DamagedPlaceException extends IOException {
                   case IN_TRANSACTION -> ", where a transaction may have ended";
                   case MAY_BE_TORN, CHANGED -> "";
                 },
-                LogFiles.in(place.folder(), LogFiles.GIVE_UP)));
+                place.partition().topic()));
     this.place = place;
   }
 

@@ -171,9 +171,7 @@ public final class LogRecovery {
       LogFiles.offset(name, LogFiles.PRODUCERS).ifPresent(snapshotOffsets::add);
       LogFiles.offset(name, LogFiles.SEGMENT + LogFiles.DELETED).ifPresent(deletedOffsets::add);
       missingEndOffset = LogFiles.offset(name, LogFiles.MISSING).orElse(missingEndOffset);
-      if (name.endsWith(LogFiles.DELETED)
-          || name.endsWith(LogFiles.TEMPORARY)
-          || name.equals(LogFiles.GIVE_UP)) {
+      if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
         leftovers.add(name);
       }
     }

@@ -30,6 +30,7 @@ import io.gofka.log.shard.directory.ShardFolders;
 import io.gofka.log.shard.directory.ShardMoves;
 import io.gofka.log.shard.directory.ShardSetAside;
 import io.gofka.log.shard.leader.ShardLeading;
+import io.gofka.log.shard.opening.WaitingLogs;
 import io.gofka.log.shard.query.ShardMeasurement;
 import io.gofka.log.shard.query.ShardQueries;
 import io.gofka.log.shard.read.ShardCommits;
@@ -183,12 +184,14 @@ public final class LogShard {
     holds = new SegmentHolds(loop, work, failures, leading, this::isMoving);
     cleanings =
         new ShardCleaning(table, loop, work, failures, uniqueIds, holds, resources.pauseMs());
+    var waiting = new WaitingLogs(work);
     damage =
         new ShardDamage(
             table,
             loop,
             work,
             failures,
+            waiting,
             aborts,
             tier,
             holds,
@@ -277,6 +280,7 @@ public final class LogShard {
             reports,
             runFiles,
             replication,
+            waiting,
             resources);
     closing = new ShardClosing(table, work, failures, directories, resources.manyLogs());
     tidying = new ShardTidying(table, loop, work, failures, tier, directories, expiry, replication);

@@ -23,6 +23,7 @@ import io.gofka.log.shard.directory.ShardFolders;
 import io.gofka.log.shard.directory.ShardMoves;
 import io.gofka.log.shard.opening.LastResort;
 import io.gofka.log.shard.opening.ShardPatches;
+import io.gofka.log.shard.opening.WaitingLogs;
 import io.gofka.log.shard.replication.ShardReplication;
 import io.gofka.log.shard.replication.ShardReports;
 import io.gofka.log.shard.replication.ShardRunFiles;
@@ -41,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -69,6 +71,7 @@ final class ShardOpening {
   private final ShardRunFiles runFiles;
   private final ShardReplication replication;
   private final ShardResources resources;
+  private final WaitingLogs waiting;
   private final ShardPatches patches;
   // Used by the ordered worker only.
   private final Map<LogDirectory, LastRun> lastRuns = new HashMap<>();
@@ -87,6 +90,7 @@ final class ShardOpening {
       ShardReports reports,
       ShardRunFiles runFiles,
       ShardReplication replication,
+      WaitingLogs waiting,
       ShardResources resources) {
     this.table = table;
     this.loop = loop;
@@ -102,14 +106,24 @@ final class ShardOpening {
     this.runFiles = runFiles;
     this.replication = replication;
     this.resources = resources;
-    this.patches = new ShardPatches(table, loop, work, failures);
+    this.waiting = waiting;
+    this.patches = new ShardPatches(table, loop, work, failures, waiting);
   }
 
   /**
    * @param identified whether the partition's topic id was just read in its folder
    * @param isImageCurrent whether the partition's replicas and settings are known for certain
+   * @param givenUpFrom see {@link WaitingLogs#takeConfirmed}
    */
-  private record ToOpen(ShardPartition partition, boolean identified, boolean isImageCurrent) {}
+  private record ToOpen(
+      ShardPartition partition,
+      boolean identified,
+      boolean isImageCurrent,
+      OptionalLong givenUpFrom) {
+    ToOpen(ShardPartition partition, boolean identified, boolean isImageCurrent) {
+      this(partition, identified, isImageCurrent, OptionalLong.empty());
+    }
+  }
 
   /** The result of opening a partition: a log or a failure. */
   private record Opened(
@@ -251,8 +265,10 @@ final class ShardOpening {
                 damage.place(),
                 resources.uniqueIds(),
                 loop.timestampMs());
+        boolean isGivenUp =
+            damage.place().cut().offset() >= next.givenUpFrom().orElse(Long.MAX_VALUE);
         if (resorts == MAX_LAST_RESORTS
-            || !resort.apply(partition.hasSingleReplica() && next.isImageCurrent())) {
+            || !resort.apply(partition.hasSingleReplica() && next.isImageCurrent(), isGivenUp)) {
           throw damage;
         }
       }
@@ -354,13 +370,17 @@ final class ShardOpening {
     outcome.log().ifPresent(log -> opened(partition, log));
     outcome.failure().ifPresent(failure -> failures.onOpeningFailed(partition, failure));
     if (outcome.failure().orElse(null) instanceof DamagedPlaceException damage) {
+      waiting.onDamaged(partition, damage.place());
       patches.onDamaged(partition, damage.place());
+    } else {
+      waiting.forget(partition);
     }
     appends.proceed(partition);
   }
 
   private void opened(ShardPartition partition, PartitionLog log) {
     partition.open(log);
+    waiting.forget(partition);
     if (log.isOnDisk()) {
       watermarks.restore(partition);
     } else {
@@ -423,7 +443,8 @@ final class ShardOpening {
       tried.run(); // It waits for its folder name, its directory, or a good copy.
       return;
     }
-    var toOpen = new ToOpen(partition, false, table.isRegistered());
+    var toOpen =
+        new ToOpen(partition, false, table.isRegistered(), waiting.takeConfirmed(partition));
     work.inOrder(
         () -> openAll(List.of(toOpen)).get(0),
         outcome -> {

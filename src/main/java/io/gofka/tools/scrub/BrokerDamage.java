@@ -4,6 +4,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeDamageResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -32,8 +33,10 @@ public record BrokerDamage(
    * A replica that is offline, or whose last scrub has failed.
    *
    * @param problem a sentence
+   * @param damagedOffset present if the replica waits for a good copy from this offset on
    */
-  public record UnscrubbedReplica(int brokerId, TopicPartition partition, String problem) {
+  public record UnscrubbedReplica(
+      int brokerId, TopicPartition partition, String problem, OptionalLong damagedOffset) {
     public String sentence() {
       return partition + " on broker " + brokerId + " isn't scrubbed. " + problem;
     }
@@ -61,8 +64,18 @@ public record BrokerDamage(
             .map(
                 it ->
                     new UnscrubbedReplica(
-                        brokerId, new TopicPartition(it.topic(), it.partition()), it.problem()))
+                        brokerId,
+                        new TopicPartition(it.topic(), it.partition()),
+                        it.problem(),
+                        it.damagedOffset() < 0
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(it.damagedOffset())))
             .toList());
+  }
+
+  /** The replicas that can't be opened without a good copy. */
+  public List<UnscrubbedReplica> waitingAtDamage() {
+    return unscrubbed.stream().filter(it -> it.damagedOffset().isPresent()).toList();
   }
 
   /** The number of ranges whose first repair has no outcome yet. */

@@ -24,6 +24,11 @@ public record DamagedRange(
 
   /** For a range whose repair has failed. */
   public String remedy() {
+    return remedy(partition);
+  }
+
+  /** For all damage without a repair. */
+  public static String remedy(TopicPartition partition) {
     return ("If a replica is down, start its broker; the repair is then automatic."
             + " If no replica has a good copy, 'gofka scrub %s --give-up' names the lost offsets,"
             + " and lets consumers go on without them.")

@@ -19,17 +19,20 @@ import java.util.stream.Stream;
  * The damaged offsets of a partition that no replica and no bucket has intact, or whose copies are
  * compacted so differently that they may bring deleted keys back.
  *
- * @param leaderId the broker that has named the offsets
+ * @param brokerId the broker that has named the offsets
  */
-public record LostRecords(int leaderId, TopicPartition partition, List<LostRange> ranges) {
+public record LostRecords(int brokerId, TopicPartition partition, List<LostRange> ranges) {
   private static final BrokerSurvey SURVEY =
       new BrokerSurvey("broker %s refuses to give records up", ScrubAdmin.SURVEY.whenUnsupported());
 
-  /** Asks the leader, and changes nothing. The list is empty if nothing is lost. */
+  /**
+   * Asks the leader or a waiting replica, and changes nothing. The list is empty if nothing is
+   * lost.
+   */
   public static Uni<Partial<List<LostRecords>>> find(
-      Tools tools, Node leader, TopicPartition partition) {
+      Tools tools, Node broker, TopicPartition partition) {
     return SURVEY.ask(
-        List.of(leader),
+        List.of(broker),
         id ->
             new LostRecords(id, partition, List.of())
                 .ask(tools)
@@ -39,7 +42,7 @@ public record LostRecords(int leaderId, TopicPartition partition, List<LostRange
                             lost.ranges.isEmpty() ? List.of() : List.of(lost), List.of())));
   }
 
-  /** Ends when the leader has begun; {@link ScrubAdmin#describe} has the progress. */
+  /** Ends when the broker has begun; {@link ScrubAdmin#describe} has the progress. */
   public Uni<Void> giveUp(Tools tools) {
     return ask(tools).replaceWithVoid();
   }
@@ -58,9 +61,9 @@ public record LostRecords(int leaderId, TopicPartition partition, List<LostRange
                                 .endOffset(it.endOffset()))
                     .toList());
     return tools
-        .askBroker(leaderId, Call.of(request))
+        .askBroker(brokerId, Call.of(request))
         .invoke(answer -> AdminCalls.check(answer.errorCode(), answer.errorMessage()))
-        .map(answer -> new LostRecords(leaderId, partition, answer.lost()));
+        .map(answer -> new LostRecords(brokerId, partition, answer.lost()));
   }
 
   /** Such as {@code orders-0, offsets 10 to 19}, for each range without a copy. */

@@ -67,7 +67,8 @@ public final class DescribeDamageHandler implements ApiHandler<DescribeDamageReq
     return new ListedReplica()
         .topic(log.partition().topic())
         .partition(log.partition().partition())
-        .problem(log.problem());
+        .problem(log.problem())
+        .damagedOffset(log.damagedOffset().orElse(-1));
   }
 
   @Override

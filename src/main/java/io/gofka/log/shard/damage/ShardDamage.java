@@ -11,6 +11,7 @@ import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
+import io.gofka.log.shard.opening.WaitingLogs;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.tier.ShardTier;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ public final class ShardDamage {
 
   private final PartitionTable table;
   private final ShardWork work;
+  private final WaitingLogs unopened;
   private final DamageLedger ledger = new DamageLedger();
   private final ShardScrubs scrubs;
   private final ShardCopies copies;
@@ -45,6 +48,7 @@ public final class ShardDamage {
       Loop loop,
       ShardWork work,
       ShardFailures failures,
+      WaitingLogs unopened,
       ShardAborts aborts,
       ShardTier tier,
       SegmentHolds holds,
@@ -52,6 +56,7 @@ public final class ShardDamage {
       List<Disk> logDirectories) {
     this.table = table;
     this.work = work;
+    this.unopened = unopened;
     this.scrubs = new ShardScrubs(table, loop, work, failures, ledger);
     this.copies = new ShardCopies(table, work, failures, aborts, logDirectories);
     var sources = new CopySources(table, loop, tier, copies);
@@ -72,6 +77,7 @@ public final class ShardDamage {
   public void forget(ShardPartition partition) {
     scrubs.forget(partition);
     ledger.forget(partition);
+    unopened.forget(partition);
   }
 
   // ---- findings
@@ -120,7 +126,12 @@ public final class ShardDamage {
   }
 
   public void giveUp(GiveUpRecords request, Consumer<GiveUpRecords.Lost> reply) {
-    losses.giveUp(request, reply);
+    table
+        .partition(request.partition())
+        .filter(partition -> unopened.damagedOffset(partition).isPresent())
+        .ifPresentOrElse(
+            partition -> unopened.giveUp(partition, request, reply),
+            () -> losses.giveUp(request, reply));
   }
 
   // ---- scrubs
@@ -151,7 +162,7 @@ public final class ShardDamage {
             .sorted(Comparator.comparing(ShardPartition::id))
             .toList();
     return new Report(
-        waiting.size(),
+        waiting.size() + (int) partitionsOf(topic).filter(unopened::isGivingUp).count(),
         waiting.stream().mapToLong(LogScrub::remainingBytes).sum(),
         topic.isEmpty()
             ? ledger.total()
@@ -177,9 +188,16 @@ public final class ShardDamage {
   }
 
   private Optional<Unscrubbed> unscrubbed(ShardPartition partition) {
+    OptionalLong damagedOffset = unopened.damagedOffset(partition);
+    if (damagedOffset.isPresent()) {
+      String problem =
+          "It is damaged from offset %s on, and waits offline for a good copy."
+              .formatted(damagedOffset.getAsLong());
+      return Optional.of(new Unscrubbed(partition.id(), problem, damagedOffset));
+    }
     String closed = partition.isDown() ? "It is offline." : "It is being opened.";
     return (partition.isOpen() ? ledger.scrubProblem(partition) : Optional.of(closed))
-        .map(problem -> new Unscrubbed(partition.id(), problem));
+        .map(problem -> new Unscrubbed(partition.id(), problem, OptionalLong.empty()));
   }
 
   private Stream<ShardPartition> partitionsOf(Optional<String> topic) {

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
  *
  * <p>A partition's only replica gets a {@link Placeholder}, and so a damaged range. If a power
  * failure can explain the damage, or its end is unknown, the log ends there, and the rest is set
- * aside. Everything else waits for an operator's {@link LogFiles#GIVE_UP}.
+ * aside. Everything else waits for an operator, see {@link WaitingLogs}.
  */
 public final class LastResort {
   private static final Logger LOG = Loggers.of(LastResort.class);
@@ -45,19 +45,20 @@ public final class LastResort {
 
   /**
    * @param isOnlyReplica false in doubt
+   * @param isGivenUp whether an operator has given the {@link #offsetsFrom offsets} up
    * @return whether the files have changed, so that another opening is worth while
    */
-  public boolean apply(boolean isOnlyReplica) throws IOException {
+  public boolean apply(boolean isOnlyReplica, boolean isGivenUp) throws IOException {
     if (place.kind() == Kind.MAY_BE_TORN) {
       return setRestAside();
     }
-    if (isOnlyReplica && place.kind() == Kind.CHANGED && segments().size() == 1) {
+    if (isOnlyReplica && place.kind() == Kind.CHANGED && segments(place, disk).size() == 1) {
       return writePlaceholder() || setRestAside();
     }
-    if (!disk.list(place.folder()).contains(LogFiles.GIVE_UP)) {
+    if (!isGivenUp) {
       return false;
     }
-    for (String path : segments()) {
+    for (String path : segments(place, disk)) {
       try (DiskFile file = disk.open(path)) {
         new DamagedFile(file)
             .clearBadSectors(path.equals(place.path()) ? place.cut().position() : 0);
@@ -67,7 +68,7 @@ public final class LastResort {
   }
 
   /** The damaged segment and the later segments that have bytes. */
-  private List<String> segments() throws IOException {
+  private static List<String> segments(DamagedPlace place, Disk disk) throws IOException {
     List<String> paths = new ArrayList<>();
     for (String name : disk.list(place.folder())) {
       String path = LogFiles.in(place.folder(), name);
@@ -104,9 +105,10 @@ public final class LastResort {
 
   private boolean setRestAside() throws IOException {
     long offset = place.cut().offset();
+    long endOffset = offsetsFrom(place, disk).endOffset();
     var note =
         new SetAsideNote(
-            place.partition(), offset, endOffset(), -1, SetAsideReason.BEHIND_DAMAGE, timestampMs);
+            place.partition(), offset, endOffset, -1, SetAsideReason.BEHIND_DAMAGE, timestampMs);
     var copy = new TailCopy(disk, place.cut(), note, uniqueIds.get());
     TailCopy.Progress progress = copy.begin();
     while (progress == TailCopy.Progress.UNFINISHED) {
@@ -131,11 +133,11 @@ public final class LastResort {
     return true;
   }
 
-  /** After the last intact batch, as far as that can be found. */
-  private long endOffset() throws IOException {
+  /** From the damage to the last intact batch, as far as that can be found. */
+  static OffsetRange offsetsFrom(DamagedPlace place, Disk disk) throws IOException {
     long offset = place.cut().offset();
     long end = Math.max(offset + 1, place.syncedOffset());
-    List<String> paths = segments();
+    List<String> paths = segments(place, disk);
     String last = paths.get(paths.size() - 1);
     try (DiskFile opened = disk.open(last)) {
       var file = new DamagedFile(opened);
@@ -153,6 +155,6 @@ public final class LastResort {
         }
       }
     }
-    return end;
+    return new OffsetRange(offset, end);
   }
 }

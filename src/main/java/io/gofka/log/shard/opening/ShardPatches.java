@@ -32,13 +32,20 @@ public final class ShardPatches {
   private final Loop loop;
   private final ShardWork work;
   private final ShardFailures failures;
+  private final WaitingLogs waiting;
   private final Set<ShardPartition> patching = new HashSet<>();
 
-  public ShardPatches(PartitionTable table, Loop loop, ShardWork work, ShardFailures failures) {
+  public ShardPatches(
+      PartitionTable table,
+      Loop loop,
+      ShardWork work,
+      ShardFailures failures,
+      WaitingLogs waiting) {
     this.table = table;
     this.loop = loop;
     this.work = work;
     this.failures = failures;
+    this.waiting = waiting;
   }
 
   /** The log must not be opened meanwhile. */
@@ -142,6 +149,7 @@ public final class ShardPatches {
         case UNFITTING -> beginWith(first + 1);
         case WRITTEN -> {
           patching.remove(partition);
+          waiting.forget(partition);
           LOG.warn(
               "{}: repaired {} from offset {} on with the batches of other replicas",
               partition.id(),
@@ -154,6 +162,7 @@ public final class ShardPatches {
     /** A damaged leader and a silent replica together may have a copy later. */
     private void onNoCopy() {
       patching.remove(partition);
+      waiting.onNoCopy(partition, silent);
       PartitionImage state = partition.image();
       if (state.hasLeader()
           && state.leader() != table.brokerId()

@@ -1,10 +1,12 @@
 package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.Counts;
+import io.gofka.common.TopicPartition;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.scrub.BrokerDamage;
+import io.gofka.tools.scrub.BrokerDamage.UnscrubbedReplica;
 import io.gofka.tools.scrub.DamagedRange;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,8 +35,10 @@ final class DamageChecks {
           "Damaged on disk, and being repaired: %s.".formatted(places(ranges)),
           "'gofka scrub --status' shows the outcome. Check the broker's disk.");
     }
+    judgeWaiting(brokers.stream().flatMap(it -> it.waitingAtDamage().stream()).toList(), verdict);
     brokers.stream()
         .flatMap(it -> it.unscrubbed().stream())
+        .filter(replica -> replica.damagedOffset().isEmpty())
         .limit(MAX_NAMED)
         .forEach(replica -> verdict.gap(replica.sentence()));
     long repaired = brokers.stream().mapToLong(it -> it.counts().repairedRanges()).sum();
@@ -45,10 +49,36 @@ final class DamageChecks {
                 .formatted(Counts.of(repaired, "range")));
   }
 
+  /** Whether this check says why the partition's log isn't open. */
+  static boolean explains(ClusterFacts facts, TopicPartition partition) {
+    return facts.damage().items().stream()
+        .flatMap(it -> it.waitingAtDamage().stream())
+        .anyMatch(replica -> replica.partition().equals(partition));
+  }
+
+  private static void judgeWaiting(List<UnscrubbedReplica> waiting, Verdict verdict) {
+    if (!waiting.isEmpty()) {
+      List<String> places =
+          waiting.stream()
+              .map(
+                  it ->
+                      "%s on broker %s, from offset %s on"
+                          .formatted(it.partition(), it.brokerId(), it.damagedOffset().getAsLong()))
+              .toList();
+      verdict.fail(
+          Cause.RECORDS_DAMAGED,
+          "Damaged on disk, and offline until a good copy is found: %s.".formatted(named(places)),
+          DamagedRange.remedy(waiting.get(0).partition()));
+    }
+  }
+
   private static String places(List<DamagedRange> ranges) {
-    String named =
-        ranges.stream().limit(MAX_NAMED).map(DamagedRange::place).collect(Collectors.joining("; "));
-    return ranges.size() > MAX_NAMED
+    return named(ranges.stream().map(DamagedRange::place).toList());
+  }
+
+  private static String named(List<String> places) {
+    String named = places.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
+    return places.size() > MAX_NAMED
         ? named + "; and more, which 'gofka scrub --status' lists"
         : named;
   }

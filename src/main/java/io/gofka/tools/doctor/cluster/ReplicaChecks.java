@@ -35,7 +35,11 @@ final class ReplicaChecks {
     List<TopicLayout> topics = verdict.use(facts.topics());
     judgeLeaders(facts, topics, verdict);
     List<PartitionLayout> offline =
-        partitions(topics, it -> facts.offlineLogs().contains(it.partition()));
+        partitions(
+            topics,
+            it ->
+                facts.offlineLogs().contains(it.partition())
+                    && !DamageChecks.explains(facts, it.partition()));
     if (!offline.isEmpty()) {
       verdict.fail(
           Cause.LOG_OFFLINE,

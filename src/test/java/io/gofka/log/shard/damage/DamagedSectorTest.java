@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.DescribeDamage;
+import io.gofka.log.message.DescribeDamage.Report;
+import io.gofka.log.message.GiveUpRecords;
+import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
@@ -20,10 +25,12 @@ import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -122,10 +129,34 @@ class DamagedSectorTest {
     }
   }
 
-  private void giveUpByFile(int broker) throws IOException {
-    disk(broker).write(LogFiles.in("t-0", LogFiles.GIVE_UP), new byte[0]);
+  private Lost ask(int broker, List<OffsetRange> confirmed) {
+    List<Lost> answer = new ArrayList<>();
+    shards
+        .broker(broker)
+        .shard()
+        .damage()
+        .giveUp(new GiveUpRecords(shards.id, confirmed), answer::add);
+    shards.cluster.settle();
+    return answer.get(0);
+  }
+
+  private Report report(int broker) {
+    return shards.broker(broker).shard().damage().describe(new DescribeDamage(Optional.empty()));
+  }
+
+  private void giveUp(int broker) {
+    assertEquals(Optional.empty(), ask(broker, ask(broker, List.of()).ranges()).refusal());
     shards.cluster.advance(20_000);
-    assertEquals(List.of(), disk(broker).files(LogFiles.GIVE_UP));
+    assertEquals(0, report(broker).waitingLogs());
+  }
+
+  /** Offsets 10 to 19. */
+  private void loseTheSameBatchesEverywhere() throws IOException {
+    start(3);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    IntStream.rangeClosed(1, 3).forEach(id -> lose(id, 10 * batch, 20 * batch, Loss.GARBLED));
+    killAllWithoutALeader();
   }
 
   // ---- replicas
@@ -203,17 +234,40 @@ class DamagedSectorTest {
 
   @Test
   void replicasThatHaveLostTheSameSectorWaitForTheOperator() throws IOException {
-    start(3);
-    append(RECORDS);
-    int batch = shards.batchBytes(0);
-    IntStream.rangeClosed(1, 3).forEach(id -> lose(id, 10 * batch, 20 * batch, Loss.GARBLED));
+    loseTheSameBatchesEverywhere();
     killAllWithoutALeader();
-    killAllWithoutALeader();
+    assertEquals(OptionalLong.of(10), report(1).unscrubbed().get(0).damagedOffset());
+    assertEquals(List.of(new OffsetRange(10, RECORDS)), ask(1, List.of()).ranges());
+    assertTrue(ask(1, List.of(new OffsetRange(11, RECORDS))).refusal().isPresent());
+    shards.cluster.advance(20_000);
     assertEquals(LogState.UNOPENED, state(1));
     assertArrayEquals(written, disk(1).content(SEGMENT));
-    giveUpByFile(1);
+    giveUp(1);
     assertEquals(10, shards.log(1).logEndOffset());
     assertEquals(List.of("KEPT BEHIND_DAMAGE 10-60"), DivergingShards.setAside(disk(1)));
+  }
+
+  @Test
+  void waitingReplicaGivesNothingUpWhileAnotherReplicaIsSilent() throws IOException {
+    loseTheSameBatchesEverywhere();
+    shards.isolate(3);
+    shards.cluster.advance(120_000);
+    String refusal = ask(1, List.of(new OffsetRange(10, RECORDS))).refusal().orElseThrow();
+    assertTrue(refusal.startsWith("Broker 3 doesn't answer"), refusal);
+    shards.cluster.advance(120_000);
+    assertEquals(LogState.UNOPENED, state(1));
+  }
+
+  @Test
+  void confirmationDoesNotCoverDamageAtEarlierOffsets() throws IOException {
+    loseTheSameBatchesEverywhere();
+    int batch = written.length / RECORDS;
+    IntStream.rangeClosed(1, 3).forEach(id -> lose(id, 5 * batch, 7 * batch, Loss.GARBLED));
+    assertEquals(Optional.empty(), ask(1, List.of(new OffsetRange(10, RECORDS))).refusal());
+    assertEquals(1, report(1).waitingLogs());
+    shards.cluster.advance(30_000);
+    assertEquals(OptionalLong.of(5), report(1).unscrubbed().get(0).damagedOffset());
+    assertEquals(0, report(1).waitingLogs());
   }
 
   @Test
@@ -350,7 +404,7 @@ class DamagedSectorTest {
     killAll();
     shards.cluster.advance(30_000);
     assertFalse(state(1).isReadable());
-    giveUpByFile(1);
+    giveUp(1);
     assertEquals(
         List.of("KEPT BEHIND_DAMAGE " + shards.log(1).logEndOffset() + "-70"),
         DivergingShards.setAside(disk(1)));
@@ -366,7 +420,7 @@ class DamagedSectorTest {
     killAll();
     shards.cluster.advance(30_000);
     assertArrayEquals(written, disk(1).content(SEGMENT));
-    giveUpByFile(1);
+    giveUp(1);
     int end = (3 * SECTOR_BYTES - 1) / batch + 1;
     assertEquals(List.of(2 * SECTOR_BYTES / batch + "-" + end), shards.damage(1));
     assertEquals(RECORDS, shards.consume(end).nextOffset());

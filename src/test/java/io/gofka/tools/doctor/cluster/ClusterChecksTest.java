@@ -158,6 +158,12 @@ class ClusterChecksTest {
   }
 
   @Test
+  void replicaThatWaitsAtDamageIsAFailure() {
+    damage.unscrubbed(List.of(new ListedReplica().topic("orders").problem("").damagedOffset(0)));
+    assertProblems("FAILURE RECORDS_DAMAGED");
+  }
+
+  @Test
   void replicaThatIsNotScrubbedDoesNotCountAsUndamaged() {
     damage.unscrubbed(List.of(new ListedReplica().topic("orders").problem("It is offline.")));
     assertProblems("NOT_CHECKED DAMAGE");

@@ -101,7 +101,7 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     return lost.stream().flatMap(each -> each.placesWithUnfittingCopy().stream()).toList();
   }
 
-  /** The report counts a follower's copy of the gap as a repair. */
+  /** In a compacted topic, the report counts a follower's copy of the gap as a repair. */
   private void printOutcome(List<LostRecords> lost, ScrubReport report) {
     if (report.exitCode(connection) == 0) {
       lost.stream()

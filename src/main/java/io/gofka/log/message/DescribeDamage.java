@@ -57,15 +57,18 @@ public record DescribeDamage(Optional<String> topic) {
    * @param scrubbedBytes read by all scrubs
    * @param foundRanges damaged ranges that a read or a scrub has found
    * @param repairedRanges damaged ranges that were replaced by good copies
+   * @param givenUpRanges damaged ranges that have become gaps
    */
-  public record Counts(long scrubbedBytes, long foundRanges, long repairedRanges) {
-    public static final Counts NONE = new Counts(0, 0, 0);
+  public record Counts(
+      long scrubbedBytes, long foundRanges, long repairedRanges, long givenUpRanges) {
+    public static final Counts NONE = new Counts(0, 0, 0, 0);
 
     public Counts plus(Counts other) {
       return new Counts(
           scrubbedBytes + other.scrubbedBytes,
           foundRanges + other.foundRanges,
-          repairedRanges + other.repairedRanges);
+          repairedRanges + other.repairedRanges,
+          givenUpRanges + other.givenUpRanges);
     }
   }
 

@@ -8,8 +8,8 @@ import io.gofka.dashboard.report.ReportedDamage;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Adds an event when this broker has found or repaired damaged records. The event has the time of
- * the report, and a broker reports only while somebody looks at a page.
+ * Adds an event when this broker has found, repaired or given up damaged records. The event has the
+ * time of the report, and a broker reports only while somebody looks at a page.
  */
 final class DamageEvents {
   private final Cluster cluster;
@@ -34,6 +34,15 @@ final class DamageEvents {
           ClusterEvent.Type.RECORDS_REPAIRED,
           Level.OK,
           "has repaired " + Counts.of(repaired, "range") + " of damaged records.");
+    }
+    long givenUp = damage.givenUp() - previous.givenUp();
+    if (givenUp > 0) {
+      tell(
+          ClusterEvent.Type.RECORDS_DAMAGED,
+          Level.WARN,
+          "has given up "
+              + Counts.of(givenUp, "range")
+              + " of damaged records. Its log names the lost offsets.");
     }
     if (damage.replicas() > previous.replicas()) {
       tell(

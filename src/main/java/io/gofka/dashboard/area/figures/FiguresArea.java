@@ -81,7 +81,10 @@ public final class FiguresArea implements Area {
         .map(
             all ->
                 new ReportedDamage(
-                    all.damagedLogs(), all.counts().foundRanges(), all.counts().repairedRanges()));
+                    all.damagedLogs(),
+                    all.counts().foundRanges(),
+                    all.counts().repairedRanges(),
+                    all.counts().givenUpRanges()));
   }
 
   @Override

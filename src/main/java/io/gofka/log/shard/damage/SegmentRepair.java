@@ -19,6 +19,8 @@ import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardPools;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
+import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -245,10 +247,23 @@ final class SegmentRepair {
           }
           if (filled == Filled.EQUIVALENT) {
             rules.onTaken(search.range.startOffset(), copy);
+            noteCopiedGap(copy);
           }
           guide = guide.filter(ahead -> ahead.hasGiven(search.source, copy));
           copyIntact();
         });
+  }
+
+  /** In a compacted log, offsets that the source has given up look like compacted offsets. */
+  private void noteCopiedGap(Copy copy) {
+    long start = Math.max(copy.startOffset(), log.logStartOffset());
+    if (givenUp.isEmpty() && !log.config().compact() && start < copy.endOffset()) {
+      List<RecordBatch> batches = copy.verifiedBatches().orElseThrow();
+      long records = batches.stream().mapToLong(RecordBatch::recordsCount).sum();
+      if (records < copy.endOffset() - start && batches.stream().noneMatch(Filler::is)) {
+        gaps.add(new OffsetRange(start, copy.endOffset()));
+      }
+    }
   }
 
   private void leaveGap(Copy gap) {
@@ -270,7 +285,7 @@ final class SegmentRepair {
 
   private void install(Indexed indexed) {
     long gapOffsets = gaps.stream().mapToLong(gap -> gap.endOffset() - gap.startOffset()).sum();
-    if (gapOffsets > 0 && gapOffsets < givenUp.orElseThrow().countIn(segment)) {
+    if (gapOffsets > 0 && gapOffsets < givenUp.map(lost -> lost.countIn(segment)).orElse(0L)) {
       // A restored marker may have been planned for the offsets that have come back.
       discard(new Failed(new IOException("some of the offsets to give up are readable again")));
       return;

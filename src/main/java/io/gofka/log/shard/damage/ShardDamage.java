@@ -93,7 +93,7 @@ public final class ShardDamage {
     }
     segment.distrust();
     work.runDiskTasks(partition);
-    ledger.count(partition, new Counts(0, added.size(), 0));
+    ledger.count(partition, new Counts(0, added.size(), 0, 0));
     // The first finding tells of the disk, and a dying disk has thousands.
     if (partition.log().damage().ranges().size() <= added.size()) {
       LOG.warn(

@@ -276,6 +276,13 @@ final class ShardRepairs {
     List<OffsetRange> repaired = new ArrayList<>(log.damage().remove(written));
     for (OffsetRange gap : givenUp) {
       repaired.removeIf(range -> range.contains(gap.startOffset()));
+      if (plan.givenUp.isEmpty()) {
+        LOG.warn(
+            "{}: gave up damaged records at {}, which another replica has given up",
+            partition.id(),
+            gap);
+        continue;
+      }
       LOG.warn(
           "{}: gave up {}, as an operator has asked. The damaged bytes stay in {}/logs/{}/*{}",
           partition.id(),
@@ -287,7 +294,7 @@ final class ShardRepairs {
     log.compaction().failedUntil(Long.MIN_VALUE);
     parts.work().runDiskTasks(partition);
     plan.backoff.reset();
-    ledger.count(partition, new Counts(0, 0, repaired.size()));
+    ledger.count(partition, new Counts(0, 0, repaired.size(), givenUp.size()));
     if (givenUp.isEmpty() || !repaired.isEmpty()) {
       LOG.info("{}: repaired {}", partition.id(), ShardDamage.describe(repaired));
     }

@@ -203,7 +203,7 @@ final class ShardScrubs {
 
   private void onChecked(LogScrub scrub, Segment segment, Checked checked) {
     ShardPartition partition = scrub.partition();
-    ledger.count(partition, new Counts(checked.bytes(), 0, 0));
+    ledger.count(partition, new Counts(checked.bytes(), 0, 0, 0));
     if (!table.isReadable(partition) || !partition.log().reader().contains(segment)) {
       return;
     }

@@ -19,9 +19,10 @@ class DamageEventsTest {
     for (ReportedDamage damage :
         List.of(
             ReportedDamage.NONE,
-            new ReportedDamage(1, 0, 0),
-            new ReportedDamage(0, 0, 2),
-            new ReportedDamage(0, 1, 3))) {
+            new ReportedDamage(1, 0, 0, 0),
+            new ReportedDamage(0, 0, 2, 0),
+            new ReportedDamage(0, 1, 3, 0),
+            new ReportedDamage(0, 1, 3, 1))) {
       events.onReport(damage);
       events.onReport(damage);
     }
@@ -30,7 +31,8 @@ class DamageEventsTest {
             "Broker 2 has damaged records in 1 replica.",
             "Broker 2 has repaired 2 ranges of damaged records.",
             "Broker 2 has found 1 range of damaged records.",
-            "Broker 2 has repaired 1 range of damaged records."),
+            "Broker 2 has repaired 1 range of damaged records.",
+            "Broker 2 has given up 1 range of damaged records. Its log names the lost offsets."),
         cluster.events.stream().map(ClusterEvent::text).toList());
   }
 }

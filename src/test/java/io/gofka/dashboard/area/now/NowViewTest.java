@@ -67,11 +67,11 @@ class NowViewTest {
   void clusterWithDamagedRecordsIsNotCalledHealthy() {
     cluster.image = Placements.withTopic(Placements.cluster(3, Set.of()), "orders", 3, 3);
     brokers(3);
-    report(1, "damage", new ReportedDamage(0, 4, 4));
+    report(1, "damage", new ReportedDamage(0, 4, 4, 0));
     assertEquals("ok All 3 partitions are healthy. Every broker answers.", headline());
 
-    report(2, "damage", new ReportedDamage(1, 1, 0));
-    report(3, "damage", new ReportedDamage(1, 1, 0));
+    report(2, "damage", new ReportedDamage(1, 1, 0, 0));
+    report(3, "damage", new ReportedDamage(1, 1, 0, 0));
     assertEquals(
         "bad Broker 2 and broker 3 have damaged records. Reads of these records fail. The page"
             + " Doctor names the offsets.",

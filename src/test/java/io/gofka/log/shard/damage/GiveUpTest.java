@@ -106,6 +106,21 @@ class GiveUpTest {
   }
 
   @Test
+  void noReplicaCountsTheGapAsARepair() throws IOException {
+    start(3);
+    shards.scrub(2);
+    shards.scrub(3);
+
+    scrubAndGiveUp();
+
+    shards.assertRepaired();
+    for (int broker = 1; broker <= 3; broker++) {
+      var counts = shards.report(broker).counts();
+      assertEquals(List.of(0L, 1L), List.of(counts.repairedRanges(), counts.givenUpRanges()));
+    }
+  }
+
+  @Test
   void namingChangesNothing() throws IOException {
     start(1);
     shards.scrub(1);

@@ -3,6 +3,7 @@ package io.gofka.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
@@ -12,6 +13,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -170,8 +172,10 @@ class CrashIT {
       broker.kill();
       Path segment = segment(broker, partition);
       byte[] whole = Files.readAllBytes(segment);
-      // Half of a batch, as a write torn by a crash leaves it.
-      Files.write(segment, Arrays.copyOf(whole, whole.length / 2), StandardOpenOption.APPEND);
+      // The next batch without its last byte, as a write torn by a crash leaves it.
+      ByteBuffer next = ByteBuffer.wrap(whole).putLong(RecordBatch.BASE_OFFSET_AT, 100);
+      int size = RecordBatch.LOG_OVERHEAD_BYTES + next.getInt(RecordBatch.LENGTH_AT);
+      Files.write(segment, Arrays.copyOf(whole, size - 1), StandardOpenOption.APPEND);
       broker.start();
 
       KafkaClients.send(broker.bootstrap(), partition, KafkaClients.values("after ", 100));

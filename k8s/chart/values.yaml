@@ -140,6 +140,27 @@ bucket:
   # A Secret with access-key-id and secret-access-key. Default: the role of the service account.
   secret: ""
 
+# A CronJob runs "gofka backup run" (docs/backup.md), if you give either the bucket or the claim.
+backup:
+  # The same values as for tiered storage above.
+  bucket:
+    name: ""
+    region: ""
+    endpoint: ""
+    prefix: ""
+    secret: ""
+  # Your PersistentVolumeClaim. The backup is in a folder with the name of the brokers' StatefulSet.
+  claim: ""
+  schedule: "*/15 * * * *"
+  keep: 7d
+  # Further options of the command, such as --throttle=50.
+  options: []
+  # With monitoring.podMonitor or monitoring.rules, an alert fires when no Job has succeeded for this long.
+  maxAgeHours: 2
+  resources:
+    requests: {cpu: 100m, memory: 640Mi}
+    limits: {memory: 640Mi}
+
 networkPolicy:
   enabled: true
   # Only pods of this namespace and these peers reach the ports for clients. With logins and no peers, all pods do.
@@ -168,7 +189,7 @@ pods:
   volumes: []
   volumeMounts: []
 
-# For the pods of the hooks, and of helm test.
+# For the pods of the hooks, the backup, and helm test.
 hooks:
   labels: {}
   annotations: {}

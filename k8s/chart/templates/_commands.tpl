@@ -22,6 +22,10 @@ env:
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 384Mi}
+{{ include "gofka.commandMounts" . }}
+{{- end -}}
+
+{{- define "gofka.commandMounts" -}}
 volumeMounts:
   - {name: tmp, mountPath: /tmp}
   {{- if include "gofka.clientTlsSecret" . }}

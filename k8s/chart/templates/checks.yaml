@@ -66,6 +66,18 @@
   {{- fail "users has admin, which is the chart's own user. Its password is admin-password in existingSecret." -}}
 {{- end -}}
 
+{{- $backup := $v.backup | default dict -}}
+{{- $backupBucket := $backup.bucket | default dict -}}
+{{- if and $backup.claim $backupBucket.name -}}
+  {{- fail "Set either backup.bucket.name or backup.claim." -}}
+{{- end -}}
+{{- range $backup.options -}}
+  {{- if regexMatch "^--(every|keep)(=|$)" . -}}
+    {{- fail (printf "backup.options has %s, which the chart decides. Set backup.schedule or backup.keep." .) -}}
+  {{- end -}}
+{{- end -}}
+{{- $hasOwnRounds := or $backup.options (ne (dig "schedule" "*/15 * * * *" $backup) "*/15 * * * *") (ne (dig "keep" "7d" $backup) "7d") -}}
+
 {{- $hasOwnRanges := and $v.external.sourceRanges (ne (join " " $v.external.sourceRanges) "10.0.0.0/8 172.16.0.0/12 192.168.0.0/16") -}}
 {{- /* Each row is a value, its name, the value that it needs, and that value's name. */ -}}
 {{- range list
@@ -81,6 +93,8 @@
     (list $hasOwnRanges "external.sourceRanges" (eq $v.external.type "LoadBalancer") "external.type: LoadBalancer")
     (list (or $v.controllers.nodeSelector $v.controllers.tolerations $v.controllers.storage.className) "A nodeSelector, toleration or storage class of controllers" $v.controllers.separate "controllers.separate: true")
     (list $v.external.firstNodePort "external.firstNodePort" (eq $v.external.type "NodePort") "external.type: NodePort")
+    (list $hasOwnRounds "backup" (or $backup.claim $backupBucket.name) "backup.bucket.name or backup.claim")
+    (list (or $backupBucket.region $backupBucket.endpoint $backupBucket.prefix $backupBucket.secret) "backup.bucket" $backupBucket.name "backup.bucket.name")
     (list (or $v.bucket.region $v.bucket.endpoint $v.bucket.prefix $v.bucket.secret) "bucket" $v.bucket.name "bucket.name") -}}
   {{- if and (index . 0) (not (index . 2)) -}}
     {{- fail (printf "%s needs %s." (index . 1) (index . 3)) -}}

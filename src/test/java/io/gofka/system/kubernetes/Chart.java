@@ -39,6 +39,7 @@ public final class Chart {
           existingSecret: own
           image: {repository: registry.example.com/gofka, pullPolicy: Always, pullSecrets: [pull]}
           settings: {kafka.log.retention.ms: 6048000000, http.registry_port: 8081}
+          backup: {claim: kafka-backup, schedule: "0 * * * *", keep: 30d, options: [--throttle=50]}
           pods:
             labels: {team: shop}
             env: [{name: KAFKA_HEAP_OPTS, value: -Xmx256m}]
@@ -52,6 +53,7 @@ public final class Chart {
           controllers: {count: 5, separate: true}
           tls: {secret: kafka-tls}
           bucket: {name: archive, region: eu-central-1}
+          backup: {bucket: {name: safe, region: eu-central-1}, maxAgeHours: 3}
           serviceAccount: {annotations: {example.com/role: kafka}}
           networkPolicy:
             clients: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
@@ -67,6 +69,7 @@ public final class Chart {
               users: {shop: {secret: shop-login}, billing: {secret: billing-login, key: word}}
               acls: [{principal: shop, allow: [producer], topic: orders}]
               owns: {acls: [shop]}
+              backup: {bucket: {name: safe, prefix: orders, secret: backup-keys}}
               """,
           "all",
           """

@@ -229,7 +229,7 @@ class ChartTest {
   void valuesThatAnEarlierChartLacksMayBeMissing() {
     String values = "tls: {certManager: {issuer: kafka-ca}}";
     String missing =
-        "--set=hooks=null,tls.required=null,tls.clients=null,tls.certManager.clusterDomain=null";
+        "--set=backup=null,hooks=null,tls.required=null,tls.clients=null,tls.certManager.clusterDomain=null";
 
     assertEquals(Chart.text("gofka", values), Chart.text("gofka", values, missing));
   }
@@ -296,6 +296,67 @@ class ChartTest {
             .toList());
   }
 
+  @Test
+  void backupIsOffByDefaultAndLogsInAsTheHookDoes() {
+    assertFalse(Chart.text("gofka", "monitoring: {rules: true}").contains("CronJob"));
+
+    List<JsonNode> documents = Chart.render("ports", Chart.COMBINATIONS.get("ports"));
+    JsonNode hook = named("ports-gofka-before-change", documents).at("/spec/template/spec");
+    JsonNode backup = only("CronJob", documents).at("/spec/jobTemplate/spec/template/spec");
+    for (String list : List.of("/containers/0/env", "/containers/0/volumeMounts", "/volumes")) {
+      Set<JsonNode> lacking = new HashSet<>();
+      hook.at(list).forEach(lacking::add);
+      assertTrue(lacking.size() > 1, list);
+      backup.at(list).forEach(lacking::remove);
+      assertEquals(Set.of(), lacking);
+    }
+    assertEquals("s3://safe/orders", backup.at("/containers/0/args/2").asText());
+    assertEquals(2, backup.findValuesAsText("name").stream().filter("backup-keys"::equals).count());
+  }
+
+  @Test
+  @Needs(Need.PROMETHEUS)
+  void alertFiresWhenNoBackupHasSucceededForTooLong() {
+    List<JsonNode> documents = Chart.render("separate", Chart.COMBINATIONS.get("separate"));
+    JsonNode rule =
+        only(
+            "PrometheusRule",
+            documents.stream()
+                .filter(it -> it.at("/metadata/name").asText().endsWith("-backup"))
+                .toList());
+    assertEquals("prometheus", rule.at("/metadata/labels/release").asText());
+    String job = only("CronJob", documents).at("/metadata/name").asText();
+    String cases =
+        """
+        rule_files: [RULES]
+        evaluation_interval: 5m
+        tests:
+          - name: the rounds stop after an hour
+            interval: 5m
+            input_series:
+              - {series: 'kube_cronjob_created{JOB}', values: 0x60}
+              - {series: 'kube_cronjob_status_last_successful_time{JOB}', values: 0+300x12 3600x48}
+              - {series: 'kube_cronjob_status_last_successful_time{namespace="other"}', values: 0+300x60}
+            promql_expr_test: [{eval_time: 240m, QUIET}, {eval_time: 260m, FIRING}]
+          - name: the CronJob is made after an hour, and no round succeeds
+            interval: 5m
+            input_series: [{series: 'kube_cronjob_created{JOB}', values: 3600x60}]
+            promql_expr_test: [{eval_time: 240m, QUIET}, {eval_time: 260m, FIRING}]
+          - name: the metrics are missing
+            promql_expr_test: [{eval_time: 200m, FIRING}]
+        """
+            .replace("JOB", "namespace=\"%s\",cronjob=\"%s\"".formatted(Pod.NAMESPACE, job))
+            .replace("QUIET", "expr: ALERTS, exp_samples: []")
+            .replace(
+                "FIRING",
+                "expr: 'count(ALERTS{alertstate=\"firing\"})', exp_samples: [{labels: '{}', value: 1}]")
+            .replace("RULES", Chart.file(rule.get("spec").toString()));
+
+    ForkedProcess.Result test =
+        ForkedProcess.run(List.of("promtool", "test", "rules", Chart.file(cases)), LIMIT);
+    assertEquals(0, test.exitCode(), test::all);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -319,6 +380,11 @@ class ChartTest {
           {users: {a: {password: b}}}                           | password
           {singleSignOn: {clientId: a}}                         | needs logins.oauth.issuer
           {bucket: {secret: a}}                                 | needs bucket.name
+          {backup: {keep: 30d}}                                 | backup needs backup.bucket.name or backup.claim
+          {backup: {claim: a, bucket: {secret: b}}}             | needs backup.bucket.name
+          {backup: {claim: a, bucket: {name: b}}}               | either backup.bucket.name or
+          {backup: {claim: a, options: [--every=5m]}}           | Set backup.schedule
+          {backup: {claim: a, keep: 7m}}                        | keep
           {owns: {topics: [a]}}                                 | topics
           {monitoring: {podMonitor: true}}                      | networkPolicy.clients
           {settings: {kafka.log.dir: /tmp/kafka-logs}}          | kafka.log.dir, which the chart decides

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
       ChangeMirror.Set.class,
       VerifyMirror.class,
       PromoteMirror.class,
+      RecoverRecords.class,
       RemoveMirror.class,
       HelpCommand.class
     },

@@ -36,7 +36,7 @@ final class SourceOptions {
       paramLabel = "FILE",
       description =
           "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, OAuth, Kerberos, AWS IAM, or a"
-              + " client certificate. A password, client secret or key may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' resolves it on this machine.")
+              + " client certificate. A password, client secret or key may be a reference such as $${env:NAME}. The brokers resolve the reference; 'verify' and 'recover' resolve it on this machine.")
   private Path file;
 
   boolean isGiven() {

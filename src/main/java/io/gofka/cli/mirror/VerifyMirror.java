@@ -9,7 +9,6 @@ import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.mirror.login.LoginMachine.AwsKeys;
 import io.gofka.mirror.verify.TopicVerifier;
 import io.gofka.mirror.verify.Verification;
 import io.gofka.protocol.PromotionStep;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code gofka mirror verify}. */
@@ -43,21 +41,13 @@ final class VerifyMirror implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
   @Mixin private SourceOptions source;
+  @Mixin private AwsRoleOption aws;
 
   @Parameters(paramLabel = "MIRROR", description = "Name of the mirror.")
   private String name;
 
-  @Option(
-      names = "--aws-role",
-      description =
-          "For a source with AWS IAM: look for keys wherever Amazon's tools do, also in the default"
-              + " profile and the role of this pod or instance. Without it, the keys come from"
-              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or from awsProfileName.")
-  private boolean awsRole;
-
   @Override
   public Integer call() {
-    AwsKeys awsKeys = awsRole ? AwsKeys.ANYWHERE : AwsKeys.NAMED_PROFILE;
     return connection.use(
         here -> {
           DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
@@ -74,7 +64,7 @@ final class VerifyMirror implements Callable<Integer> {
                       "Mirror '"
                           + name
                           + "' has no topics to compare; promoted ones are left out."))
-              : source.use(connection, mirror, awsKeys, there -> verify(mirror, there, here));
+              : source.use(connection, mirror, aws.keys(), there -> verify(mirror, there, here));
         });
   }
 
@@ -90,7 +80,7 @@ final class VerifyMirror implements Callable<Integer> {
         }
       }
     }
-    warnOfHiddenTopics(Tools.of(there));
+    warnOfHiddenTopics(connection, Tools.of(there));
     boolean equal =
         results.stream().allMatch(it -> it.word.equals(EQUAL) || it.word.equals(PROMOTED));
     if (connection.json()) {
@@ -104,7 +94,7 @@ final class VerifyMirror implements Callable<Integer> {
   }
 
   /** The mirror doesn't know of topics that its user may not describe. */
-  private void warnOfHiddenTopics(Tools source) {
+  static void warnOfHiddenTopics(ClientConnection connection, Tools source) {
     List<String> gaps =
         HiddenTopics.gaps(source)
             .onFailure()

@@ -7,12 +7,14 @@ import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.BatchRecords;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.fetch.RawBatches;
 import io.gofka.client.fetch.RawFetcher;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.mirror.verify.CommittedLog.Entry;
 import io.gofka.mirror.verify.Verification.Side;
 import io.gofka.protocol.record.LogRecord;
 import io.gofka.protocol.record.RecordBatch;
@@ -20,14 +22,19 @@ import io.gofka.protocol.record.RecordReader;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads one of the two clusters. All methods block, and throw a {@link Failure}. */
 final class ClusterSide implements AutoCloseable {
@@ -65,14 +72,18 @@ final class ClusterSide implements AutoCloseable {
 
   /** False if the cluster has no DescribeConfigs. */
   boolean isCompacted(String topic) {
+    return setting(topic, "cleanup.policy").orElse("").contains("compact");
+  }
+
+  /** Empty if the cluster has no DescribeConfigs. */
+  Optional<String> setting(String topic, String name) {
     List<TopicSettings> told = await(Tools.of(client).topics().settings(List.of(topic)));
     if (told.stream().anyMatch(it -> it.error() == ErrorCode.UNSUPPORTED_VERSION)) {
-      return false;
+      return Optional.empty();
     }
     return Optional.ofNullable(
-            await(client.admin().settings(ConfigResource.topic(topic))).get("cleanup.policy"))
-        .flatMap(policy -> policy.value().filter(value -> value.contains("compact")))
-        .isPresent();
+            await(client.admin().settings(ConfigResource.topic(topic))).get(name))
+        .flatMap(setting -> setting.value());
   }
 
   long start(TopicPartition partition) {
@@ -95,6 +106,20 @@ final class ClusterSide implements AutoCloseable {
   /** The batches that have offsets in a range. Fetches one answer ahead. */
   Iterator<RecordBatch> batches(
       TopicPartition partition, long start, long end, boolean readCommitted) {
+    return batches(
+        partition,
+        start,
+        end,
+        readCommitted,
+        readCommitted ? RawBatches::committed : RawBatches::all);
+  }
+
+  private Iterator<RecordBatch> batches(
+      TopicPartition partition,
+      long start,
+      long end,
+      boolean readCommitted,
+      Function<RawBatches, List<RecordBatch>> wanted) {
     return new Iterator<>() {
       private CompletableFuture<RawBatches> ahead = fetch(start); // Null at the end.
       private Iterator<RecordBatch> fetched = Collections.emptyIterator();
@@ -112,10 +137,9 @@ final class ClusterSide implements AutoCloseable {
           RawBatches answer = await(Uni.createFrom().completionStage(ahead));
           ahead = answer.all().isEmpty() ? null : fetch(answer.nextOffset());
           fetched =
-              (readCommitted ? answer.committed() : answer.all())
-                  .stream()
-                      .filter(batch -> batch.nextOffset() > start && batch.baseOffset() < end)
-                      .iterator();
+              wanted.apply(answer).stream()
+                  .filter(batch -> batch.nextOffset() > start && batch.baseOffset() < end)
+                  .iterator();
         }
         return fetched.hasNext();
       }
@@ -141,12 +165,52 @@ final class ClusterSide implements AutoCloseable {
           }
         }
       } catch (ApiException invalid) {
-        String message =
-            "%s has an invalid batch at offset %s: %s"
-                .formatted(partition, batch.baseOffset(), invalid.getMessage());
-        throw new Failure(side, new GofkaException.BadData(message, invalid));
+        throw invalid(partition, batch, invalid);
       }
     }
+  }
+
+  /** The committed records and the transaction markers of a range that ends between batches. */
+  Iterator<Entry> entries(TopicPartition partition, long start, long end) {
+    return new Flattened<>(
+        batches(partition, start, end, true, ClusterSide::committedAndMarkers),
+        batch -> entries(partition, batch, start).iterator());
+  }
+
+  private static List<RecordBatch> committedAndMarkers(RawBatches answer) {
+    return Stream.concat(
+            answer.committed().stream(), answer.all().stream().filter(RecordBatch::isControl))
+        .sorted(Comparator.comparingLong(RecordBatch::baseOffset))
+        .toList();
+  }
+
+  private List<Entry> entries(TopicPartition partition, RecordBatch batch, long start) {
+    if (batch.isControl()) {
+      return List.of(new Entry(batch.baseOffset(), batch.producerId(), true, Optional.empty()));
+    }
+    List<Entry> entries = new ArrayList<>();
+    if (batch.recordsCount() > 0) {
+      try (var records = new BatchRecords(partition, batch)) {
+        for (var record = records.next(start); record != null; record = records.next(start)) {
+          entries.add(
+              new Entry(
+                  record.offset(),
+                  batch.producerId(),
+                  batch.isTransactional(),
+                  Optional.of(record)));
+        }
+      } catch (IOException invalid) {
+        throw invalid(partition, batch, invalid);
+      }
+    }
+    return entries;
+  }
+
+  private Failure invalid(TopicPartition partition, RecordBatch batch, Exception cause) {
+    String message =
+        "%s has an invalid batch at offset %s: %s"
+            .formatted(partition, batch.baseOffset(), cause.getMessage());
+    return new Failure(side, new GofkaException.BadData(message, cause));
   }
 
   private <T> Uni<T> ask(Supplier<Future<T>> question) {

@@ -5,5 +5,8 @@
  * io.gofka.mirror.verify.Verification}. {@code ClusterSide} reads one cluster through its client.
  * The rules do no I/O: {@code BatchComparison} compares batches byte for byte, and {@code
  * KeyComparison} compares each key's last committed value, because each side compacts on its own.
+ *
+ * <p>After a forced promotion, {@code MissingRecords} finds the records that only the source has,
+ * and {@link io.gofka.mirror.verify.Recovery} appends them here.
  */
 package io.gofka.mirror.verify;

@@ -91,7 +91,7 @@ class MirrorPageIT {
     assertEquals(expected, comparable(printed.get()), script + " printed\n" + printed.get());
   }
 
-  private static String comparable(String output) {
+  static String comparable(String output) {
     String numberless = NUMBER.matcher(output).replaceAll("N");
     return TIME.matcher(numberless).replaceAll("TIME").replaceAll(" +", " ");
   }

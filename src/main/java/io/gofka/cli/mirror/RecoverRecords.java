@@ -1,0 +1,194 @@
+package io.gofka.cli.mirror;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.PlanOptions;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.TextTable;
+import io.gofka.client.Gofka;
+import io.gofka.common.Counts;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.verify.Recovery;
+import io.gofka.mirror.verify.Recovery.Gap;
+import io.gofka.mirror.verify.Recovery.Plan;
+import io.gofka.platform.config.NamePattern;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.TopicListing;
+import io.gofka.tools.clusterfile.ManagedElsewhere;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka mirror recover}. */
+@Command(
+    name = "recover",
+    description = {
+      "After a forced promotion, append the committed records that only the source has, after asking. Groups without offsets here get the source's.",
+      "It compares all records of the promoted topics, and sends none twice. If it is interrupted, run it again."
+    },
+    abbreviateSynopsis = true)
+final class RecoverRecords implements Callable<Integer> {
+  private static final int MAX_REQUEST_BYTES = 32 << 20;
+
+  @Mixin private ClientConnection connection;
+  @Mixin private PlanOptions options;
+  @Mixin private SourceOptions source;
+  @Mixin private AwsRoleOption aws;
+
+  @Parameters(paramLabel = "MIRROR", description = "Name of the mirror.")
+  private String name;
+
+  @Option(
+      names = "--topics",
+      paramLabel = "REGEX",
+      description =
+          "Compare the topics whose whole name matches, also if an earlier mirror has promoted them. Default: this mirror's promoted topics, except the internal topics of Streams and names that begin with __.")
+  private String topics;
+
+  @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
+  private String exclude = "";
+
+  @Override
+  public Integer call() {
+    PatternOptions.check(connection, "--topics", topics);
+    PatternOptions.check(connection, "--exclude", exclude);
+    return connection.use(
+        Map.of("max.request.size", MAX_REQUEST_BYTES),
+        here -> {
+          DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
+          if (MirrorReport.isRestore(mirror)
+              || (topics == null && mirror.topics().stream().noneMatch(PromoteMirror::hasEnded))) {
+            return refuse(
+                "Mirror '%s' has promoted no topic of a source. If an earlier mirror has, name the topics with --topics."
+                    .formatted(name));
+          }
+          return source.use(connection, mirror, aws.keys(), there -> recover(mirror, there, here));
+        });
+  }
+
+  private int refuse(String sentences) {
+    return connection.fail(new CommandError("REFUSED", Printable.of(sentences)));
+  }
+
+  private int recover(DescribedMirror mirror, Gofka there, Gofka here) {
+    TopicListing atSource = connection.await(Tools.of(there).topics().listing());
+    Set<String> leftOut = new TreeSet<>(atSource.topics().keySet());
+    leftOut.addAll(atSource.errors().keySet());
+    leftOut.removeIf(TopicImage::isInternal);
+    Map<String, UUID> chosen =
+        choose(mirror, leftOut, connection.await(Tools.of(here).topics().listing()));
+    VerifyMirror.warnOfHiddenTopics(connection, Tools.of(there));
+    leftOut.removeAll(chosen.keySet());
+    if (chosen.isEmpty()) {
+      return refuse("The source has none of these topics, or hides them from its user.");
+    }
+    try (var recovery = new Recovery(there, here, connection.timeout().toMillis())) {
+      Plan plan = recovery.plan(chosen);
+      if (!leftOut.isEmpty() || !plan.notes().isEmpty()) {
+        connection.noteProblem();
+      }
+      JsonObject json = json(plan).put("notCompared", List.copyOf(leftOut));
+      if (plan.gaps().isEmpty() && plan.groups().isEmpty()) {
+        if (!connection.json()) {
+          print(plan, leftOut, connection.out());
+        }
+        String done = "Nothing to recover in " + Counts.of(chosen.size(), "topic") + ".";
+        connection.print(done, json.put("recovered", true));
+      } else if (options.confirms(connection, out -> print(plan, leftOut, out))) {
+        recovery.carryOut(plan);
+        connection.print(
+            "Appended %s, and set the offsets of %s."
+                .formatted(
+                    Counts.of(plan.gaps().stream().mapToLong(Gap::records).sum(), "record"),
+                    Counts.of(plan.groups().size(), "group")),
+            json.put("recovered", true));
+      } else {
+        connection.print(PlanOptions.UNCHANGED, json.put("recovered", false));
+      }
+      return 0;
+    } catch (Recovery.Stopped stopped) {
+      return refuse(stopped.getMessage());
+    }
+  }
+
+  /**
+   * Streams has built other state here, which the source's changes would falsify. The schemas count
+   * whoever has created their topic, because the records have their ids.
+   */
+  private Map<String, UUID> choose(
+      DescribedMirror mirror, Set<String> atSource, TopicListing here) {
+    Map<String, Boolean> isPromoted = new TreeMap<>();
+    mirror.topics().forEach(it -> isPromoted.put(it.name(), it.state() == State.PROMOTED.code()));
+    var named = new NamePattern(topics == null ? "" : topics, "topics");
+    var excluded = new NamePattern(exclude, "excluded topics");
+    Map<String, UUID> chosen = new TreeMap<>();
+    for (String topic : atSource) {
+      boolean isNamed = topic.equals(TopicImage.SCHEMAS) || named.matches(topic);
+      boolean isDefault = topics == null && !ManagedElsewhere.isApplicationTopic(topic, atSource);
+      if ((isNamed || isDefault)
+          && isPromoted.getOrDefault(topic, isNamed)
+          && here.topics().containsKey(topic)
+          && !excluded.matches(topic)) {
+        chosen.put(topic, here.topics().get(topic).id());
+      }
+    }
+    return chosen;
+  }
+
+  private static void print(Plan plan, Set<String> leftOut, PrintWriter out) {
+    if (!plan.gaps().isEmpty()) {
+      var table = new TextTable("APPEND TO", "RECORDS", "OFFSETS AT THE SOURCE").numbers("RECORDS");
+      for (Gap gap : plan.gaps()) {
+        table.add(
+            gap.partition().toString(),
+            Counts.text(gap.records()),
+            Counts.text(gap.firstOffset()) + " to " + Counts.text(gap.lastOffset()));
+      }
+      table.print(out);
+    }
+    List<String> lines = new ArrayList<>(plan.notes());
+    plan.groups()
+        .forEach(
+            (group, offsets) ->
+                lines.add(
+                    "Group %s gets its offsets in %s."
+                        .formatted(group, Counts.of(offsets.size(), "partition"))));
+    if (!leftOut.isEmpty()) {
+      lines.add("Not compared, so the source may have more in: " + String.join(", ", leftOut));
+    }
+    lines.forEach(line -> out.println(Printable.of(line)));
+  }
+
+  private static JsonObject json(Plan plan) {
+    var gaps =
+        plan.gaps().stream()
+            .map(
+                it ->
+                    new JsonObject()
+                        .put("topic", it.partition().topic())
+                        .put("partition", it.partition().partition())
+                        .put("records", it.records())
+                        .put("firstOffset", it.firstOffset())
+                        .put("lastOffset", it.lastOffset()));
+    return JsonObject.of(
+        "partitions",
+        gaps.toList(),
+        "groups",
+        List.copyOf(plan.groups().keySet()),
+        "notes",
+        plan.notes());
+  }
+}

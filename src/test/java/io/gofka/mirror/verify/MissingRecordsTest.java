@@ -1,0 +1,217 @@
+package io.gofka.mirror.verify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.client.Header;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.mirror.verify.CommittedLog.Entry;
+import io.gofka.mirror.verify.MissingRecords.Rules;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The judge is a model that knows where the promotion was. */
+class MissingRecordsTest {
+  private static final Rules PLAIN = new Rules("id", false, true, 2);
+  private static final Rules COMPACTED = new Rules("id", true, false, 2);
+
+  private long clockMs;
+
+  /** What a consumer of committed records gets, and the markers. */
+  private final class Log {
+    final List<Entry> entries = new ArrayList<>();
+    long start;
+    long end;
+
+    void add(long producerId, boolean isTransactional, String key, String value) {
+      append(
+          producerId,
+          isTransactional,
+          clockMs++,
+          key.getBytes(UTF_8),
+          value.getBytes(UTF_8),
+          List.of());
+    }
+
+    void append(
+        long producerId,
+        boolean isTransactional,
+        long timestampMs,
+        byte[] key,
+        byte[] value,
+        List<Header> headers) {
+      var record = new StoredRecord("t", 0, end, timestampMs, key, value, headers);
+      entries.add(new Entry(end++, producerId, isTransactional, Optional.of(record)));
+    }
+
+    void addMarker(long producerId) {
+      entries.add(new Entry(end++, producerId, true, Optional.empty()));
+    }
+
+    /** Producer 0 of the three has no transactions. All transactions are committed. */
+    void write(Random random, long firstProducerId, int count) {
+      for (int i = 0; i < count; i++) {
+        int producer = random.nextInt(3);
+        if (producer > 0 && random.nextInt(3) == 0) {
+          addMarker(firstProducerId + producer);
+        } else {
+          add(firstProducerId + producer, producer > 0, "k" + random.nextInt(8), "v" + clockMs);
+        }
+      }
+      addMarker(firstProducerId + 1);
+      addMarker(firstProducerId + 2);
+    }
+
+    /** The promotion aborts the open transactions. */
+    Log promotedAt(long offset) {
+      var copy = new Log();
+      copy.end = offset;
+      entries.stream().filter(it -> it.offset() < offset).forEach(copy.entries::add);
+      for (long producerId = 1; producerId <= 2; producerId++) {
+        long id = producerId;
+        long lastMarker =
+            copy.entries.stream()
+                .filter(it -> it.producerId() == id && it.record().isEmpty())
+                .mapToLong(Entry::offset)
+                .max()
+                .orElse(-1);
+        if (copy.entries.removeIf(it -> it.producerId() == id && it.offset() > lastMarker)) {
+          copy.addMarker(id);
+        }
+      }
+      return copy;
+    }
+
+    void compactBefore(long offset) {
+      Map<String, Long> last = new HashMap<>();
+      records().stream()
+          .filter(it -> it.offset() < offset)
+          .forEach(it -> last.put(key(it), it.offset()));
+      entries.removeIf(
+          it ->
+              it.record()
+                  .filter(record -> last.getOrDefault(key(record), -1L) > record.offset())
+                  .isPresent());
+    }
+
+    List<StoredRecord> records() {
+      return entries.stream().flatMap(it -> it.record().stream()).toList();
+    }
+
+    CommittedLog view() {
+      List<Entry> now = List.copyOf(entries);
+      return new CommittedLog(
+          start, end, from -> now.stream().filter(it -> it.offset() >= from).iterator());
+    }
+  }
+
+  private static String key(StoredRecord record) {
+    return new String(record.key(), UTF_8);
+  }
+
+  private static List<String> values(Iterable<StoredRecord> records) {
+    List<String> values = new ArrayList<>();
+    records.forEach(it -> values.add(new String(it.value(), UTF_8)));
+    return values;
+  }
+
+  private static Map<String, String> table(List<StoredRecord> records) {
+    Map<String, String> table = new TreeMap<>();
+    records.forEach(it -> table.put(key(it), new String(it.value(), UTF_8)));
+    return table;
+  }
+
+  @Test
+  void committedRecordsArriveOnceAndNoNewerValueIsOverwritten() {
+    for (int seed = 0; seed < 5_000; seed++) {
+      var random = new Random(seed);
+      Rules rules = seed % 2 == 0 ? PLAIN : COMPACTED;
+      var source = new Log();
+      source.write(random, 0, random.nextInt(30));
+      Log here = source.promotedAt(random.nextLong(source.end + 1));
+      int copied = here.records().size();
+      here.write(random, 100, random.nextInt(10));
+      List<StoredRecord> wanted = new ArrayList<>(source.records());
+      wanted.addAll(here.records().subList(copied, here.records().size()));
+
+      // The first two runs fail for any of their records.
+      for (int run = 0; run < 3; run++) {
+        if (rules.compacts()) {
+          source.compactBefore(random.nextLong(source.end + 1));
+          here.compactBefore(random.nextLong(here.end + 1));
+        }
+        var missing = new MissingRecords(source.view(), here.view(), rules);
+        for (StoredRecord record : missing.records()) {
+          if (run == 2 || random.nextBoolean()) {
+            here.append(
+                200,
+                false,
+                record.timestampMs(),
+                record.key(),
+                record.value(),
+                List.of(missing.headerOf(record)));
+          }
+        }
+      }
+
+      String replay = "seed " + seed;
+      if (rules.compacts()) {
+        assertEquals(table(wanted), table(here.records()), replay);
+      } else {
+        assertEquals(
+            values(wanted).stream().sorted().toList(),
+            values(here.records()).stream().sorted().toList(),
+            replay);
+      }
+      assertEquals(
+          0, new MissingRecords(source.view(), here.view(), rules).offsets().getCount(), replay);
+    }
+  }
+
+  @Test
+  void keyWhoseTombstoneIsGoneHereStaysDeleted() {
+    var source = new Log();
+    source.add(0, false, "deleted", "old");
+    source.add(0, false, "kept", "copied");
+    source.add(0, false, "late", "uncopied");
+    Log here = source.promotedAt(2);
+    here.entries.remove(0);
+
+    assertEquals(
+        List.of("uncopied"),
+        values(new MissingRecords(source.view(), here.view(), COMPACTED).records()));
+  }
+
+  @Test
+  void recordsThatRetentionHasPassedAreCountedAndNotSent() {
+    var source = new Log();
+    List.of("a", "b", "c").forEach(value -> source.add(0, false, "k", value));
+    Log here = source.promotedAt(1);
+    here.add(100, false, "k", "new");
+    here.start = 2;
+
+    var missing = new MissingRecords(source.view(), here.view(), PLAIN);
+
+    assertEquals(List.of("c"), values(missing.records()));
+    assertEquals(2, missing.expired());
+  }
+
+  @Test
+  void headersOfAnEarlierFailoverHideNoRecord() {
+    var source = new Log();
+    source.add(0, false, "k", "uncopied");
+    var here = new Log();
+    var earlier = new Header(MissingRecords.HEADER, "other:0".getBytes(UTF_8));
+    here.append(100, false, 1, null, null, List.of(earlier));
+
+    assertEquals(
+        List.of("uncopied"),
+        values(new MissingRecords(source.view(), here.view(), PLAIN).records()));
+  }
+}

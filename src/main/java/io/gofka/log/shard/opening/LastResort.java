@@ -99,6 +99,12 @@ public final class LastResort {
           place.partition(),
           new OffsetRange(place.cut().offset(), placeholder.get().endOffset()),
           place.partition().topic());
+      if (placeholder.get().endPosition() == file.size()) {
+        LOG.error(
+            "{}: the damage reaches the end of the log, so it may have destroyed unsynced records from offset {} on, too. New records get these offsets: check the offsets of the consumer groups",
+            place.partition(),
+            placeholder.get().endOffset());
+      }
       return true;
     }
   }

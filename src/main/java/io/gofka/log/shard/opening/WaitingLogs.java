@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The logs that wait unopened at a {@link DamagedPlace}, and an operator's word to go on without a
- * good copy. That word isn't stored, and holds for one opening. On the shard's thread.
+ * The logs that wait unopened at a {@link DamagedPlace}, and an operator's confirmation to go on
+ * without a good copy. The confirmation isn't stored, and holds for one opening. On the shard's
+ * thread.
  */
 public final class WaitingLogs {
   private static final class Wait {
@@ -76,7 +77,7 @@ public final class WaitingLogs {
   public void giveUp(ShardPartition partition, GiveUpRecords request, Consumer<Lost> reply) {
     Wait wait = waitOf(partition).orElseThrow();
     Optional<String> refusal = refusal(partition, wait);
-    if (refusal.isPresent() || needsNoWord(partition)) {
+    if (refusal.isPresent() || copiesFromLeader(partition)) {
       reply.accept(answer(List.of(), refusal));
       return;
     }
@@ -102,13 +103,13 @@ public final class WaitingLogs {
     return new Lost(offsets, List.of(), refusal);
   }
 
-  /** Such a replica copies the leader's log. */
-  private static boolean needsNoWord(ShardPartition partition) {
+  /** Such a replica needs no confirmation. */
+  private static boolean copiesFromLeader(ShardPartition partition) {
     return !partition.hasSingleReplica() && partition.image().hasLeader();
   }
 
   private static Optional<String> refusal(ShardPartition partition, Wait wait) {
-    if (partition.hasSingleReplica() || needsNoWord(partition)) {
+    if (partition.hasSingleReplica() || copiesFromLeader(partition)) {
       return Optional.empty();
     }
     if (wait.silent.isEmpty()) {
@@ -130,7 +131,7 @@ public final class WaitingLogs {
     }
     Wait wait = confirmed.get();
     wait.isConfirmed = false;
-    wait.isBeingGivenUp = !needsNoWord(partition);
+    wait.isBeingGivenUp = !copiesFromLeader(partition);
     return wait.isBeingGivenUp ? damagedOffset(partition) : OptionalLong.empty();
   }
 }

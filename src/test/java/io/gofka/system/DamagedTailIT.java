@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -24,12 +26,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Nodes are killed, and their disks lose sectors of records that were never synced. */
 @InCi
-@EnabledOnOs(OS.LINUX)
+@Needs({Need.GOFKA_AS_BROKER, Need.LINUX})
 class DamagedTailIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final int BATCH_RECORDS = 10;

@@ -31,13 +31,16 @@ public final class SegmentPatch {
   private final SegmentCheck check;
   private final DiskFile file;
   private final boolean isCompacted;
+  // Also by a gap that was given up, or by copying from a compacted log.
+  private final boolean mayHaveChanged;
   private final OptionalLong writtenMs;
 
   SegmentPatch(PartitionLog log, Disk disk, SegmentCheck check, DiskFile file) {
     this.disk = disk;
     this.check = check;
     this.file = file;
-    this.isCompacted = log.config().compact() || log.compaction().mayHaveChanged(check.segment());
+    this.isCompacted = log.config().compact() || log.compaction().firstDirtyOffset() > 0;
+    this.mayHaveChanged = log.compaction().mayHaveChanged(check.segment());
     this.writtenMs = check.segment().writtenMs();
   }
 
@@ -103,7 +106,7 @@ public final class SegmentPatch {
         || hash != span.hashAfter()) {
       return false;
     }
-    if (!isCompacted) {
+    if (!isCompacted && !(mayHaveChanged && batches.stream().anyMatch(SegmentPatch::isThinned))) {
       return true;
     }
     ByteBuf damaged;
@@ -118,6 +121,11 @@ public final class SegmentPatch {
     } finally {
       damaged.release();
     }
+  }
+
+  private static boolean isThinned(RecordBatch batch) {
+    return batch.recordsCount() > 0
+        && batch.recordsCount() < batch.nextOffset() - batch.baseOffset();
   }
 
   private static boolean matches(RecordBatch good, ByteBuf damaged, int position) {

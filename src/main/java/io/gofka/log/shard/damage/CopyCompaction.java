@@ -52,6 +52,20 @@ final class CopyCompaction {
     this.endOffset = Math.min(cleanOffset, log.lastStableOffset());
   }
 
+  /**
+   * Whether the topic's settings let compaction remove records of the copy. A log's removals don't
+   * prove that: a log that was copied across a gap counts as compacted up to the high watermark.
+   *
+   * @param timestampMs wall clock
+   */
+  static boolean isAllowed(PartitionLog log, Copy copy, long timestampMs) {
+    long lagMs = log.config().cleaning().minLagMs();
+    return log.config().compact()
+        && (lagMs == 0
+            || copy.verifiedBatches().orElse(List.of()).stream()
+                .allMatch(batch -> batch.maxTimestamp() <= timestampMs - lagMs));
+  }
+
   void start(UUID hashKey) {
     Optional<List<RecordBatch>> batches = copy.verifiedBatches();
     // The last stable offset must be as high as it was where the records were compacted.

@@ -511,7 +511,9 @@ final class SegmentRepair {
           && !source.isSetAside()
           && !expiresTooEarly(copy)
           && rules.hasSameHistory(copy)
-          && (mayLackExpired(copy) || rules.mayBringBack(range.startOffset(), copy));
+          && (rules.mayBringBack(range.startOffset(), copy)
+              ? CopyCompaction.isAllowed(log, copy, parts.loop.timestampMs())
+              : mayLackExpired(copy));
     }
 
     private void makeFit(Copy copy) {

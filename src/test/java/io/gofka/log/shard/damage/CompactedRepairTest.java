@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -450,6 +451,71 @@ class CompactedRepairTest {
     assertSameTable();
     assertTrue(KeyValues.of(shards.batches(2)).values().containsKey("committed"));
     assertFalse(hasRecordAt(2, lost));
+  }
+
+  private void configure(String policy, int minLagMs) {
+    shards.cluster.configure(
+        "t",
+        Map.of(
+            "cleanup.policy",
+            policy,
+            "min.compaction.lag.ms",
+            String.valueOf(minLagMs),
+            "internal.segment.bytes",
+            "1000",
+            "min.insync.replicas",
+            "2"));
+    shards.cluster.settle();
+  }
+
+  /**
+   * A log with gaps that were given up counts as a log whose tombstones may have expired.
+   *
+   * @return the offset of a replaced record, which the leader has tried to repair
+   */
+  private long damageAReplacedRecordBeforeGaps() {
+    long old = put("key", "old");
+    put("key", "new");
+    finishSegment();
+    long first = keep();
+    finishSegment();
+    long second = keep();
+    finishSegment();
+    for (long lost : List.of(second, first)) {
+      shards.flip(1, lost, IN_RECORDS);
+      shards.flip(2, lost, IN_RECORDS);
+      shards.scrub(1);
+      shards.giveUp(shards.giveUp(List.of()).ranges());
+      shards.cluster.advance(5_000);
+    }
+    assertTrue(hasExpired(1));
+    shards.makeUnreadable(1, old);
+    shards.scrub(1);
+    shards.cluster.advance(2_000);
+    return old;
+  }
+
+  @Test
+  void repairKeepsReplacedRecordsOfATopicThatWasNeverCompacted() throws IOException {
+    configure("delete", 0);
+
+    long old = damageAReplacedRecordBeforeGaps();
+
+    shards.assertRepaired();
+    assertTrue(hasRecordAt(1, old));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"delete, 0", "compact, 3600000"})
+  void copyIsNotCompactedAgainstTheTopicsSettings(String policy, int minLagMs) throws IOException {
+    finishSegment();
+    assertTrue(compact(1));
+    configure(policy, minLagMs);
+
+    long old = damageAReplacedRecordBeforeGaps();
+
+    assertEquals(1, shards.damage(1).size(), "the repair has taken a compacted copy");
+    assertTrue(hasRecordAt(2, old));
   }
 
   @Test

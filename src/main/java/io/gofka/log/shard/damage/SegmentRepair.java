@@ -24,22 +24,19 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and asks the
- * sources for each damaged range. The segment is replaced only if all its damage is repaired.
- * Otherwise {@link Patching} repairs the other ranges in the old segment.
+ * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and starts a
+ * {@link CopySearch} for each damaged range. The segment is replaced only if all its damage is
+ * repaired. Otherwise {@link Patching} repairs the other ranges in the old segment.
  *
  * <p>A copy that doesn't fit the {@link CopyRules} is made to fit, by a {@link CopyCompaction} or a
  * {@link GuidedRepair}.
@@ -153,7 +150,7 @@ final class SegmentRepair {
     patchOffset = nextPatchOffset;
     uncopied
         .filter(range -> range.endOffset() > log.logStartOffset())
-        .ifPresentOrElse(range -> new Search(range, true).start(), this::copyIntact);
+        .ifPresentOrElse(range -> search(range, true).start(), this::copyIntact);
   }
 
   /** All earlier segments are compacted like the guide. */
@@ -170,7 +167,7 @@ final class SegmentRepair {
     copyIntact();
   }
 
-  private void copyIntact() {
+  void copyIntact() {
     if (rewrite.isAtEnd() && purpose == Purpose.COMPACTION && !rules.hasRemovals()) {
       discard(new Repaired(rewrite.offsets(), List.of()));
     } else if (rewrite.isAtEnd()) {
@@ -183,6 +180,15 @@ final class SegmentRepair {
       onWorker(
           rewrite::copyIntact, damage -> damage.ifPresentOrElse(this::onDamage, this::copyIntact));
     }
+  }
+
+  private CopySearch search(OffsetRange range, boolean isProbe) {
+    var subject = new CopySearch.Subject(partition, log, segment, rewrite, rules, givenUp);
+    return new CopySearch(this, parts, subject, range, isProbe);
+  }
+
+  Optional<Guide> guide() {
+    return guide;
   }
 
   private void onNext(SegmentRewrite.Next next) {
@@ -226,18 +232,15 @@ final class SegmentRepair {
     if (end > log.logStartOffset() && purpose == Purpose.COMPACTION) {
       discard(new Interrupted()); // This damage is repaired first.
     } else if (end > log.logStartOffset()) {
-      new Search(range, false).start();
+      search(range, false).start();
     } else { // The records are deleted anyway.
       var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
       onWorker(() -> rewrite.fill(nothing, true), filled -> copyIntact());
     }
   }
 
-  private void fill(Search search, Copy copy, boolean mayDiffer, Runnable refused) {
-    fill(search, copy, () -> rewrite.fill(copy, mayDiffer), refused);
-  }
-
-  private void fill(Search search, Copy copy, Callable<Filled> filling, Runnable refused) {
+  void fill(
+      OffsetRange range, Holder source, Copy copy, Callable<Filled> filling, Runnable refused) {
     onWorker(
         filling,
         filled -> {
@@ -246,10 +249,10 @@ final class SegmentRepair {
             return;
           }
           if (filled == Filled.EQUIVALENT) {
-            rules.onTaken(search.range.startOffset(), copy);
+            rules.onTaken(range.startOffset(), copy);
             noteCopiedGap(copy);
           }
-          guide = guide.filter(ahead -> ahead.hasGiven(search.source, copy));
+          guide = guide.filter(ahead -> ahead.hasGiven(source, copy));
           copyIntact();
         });
   }
@@ -266,7 +269,7 @@ final class SegmentRepair {
     }
   }
 
-  private void leaveGap(Copy gap) {
+  void leaveGap(Copy gap) {
     guide = Optional.empty();
     onWorker(
         () -> {
@@ -281,6 +284,32 @@ final class SegmentRepair {
           rules.onTaken(gap.startOffset(), gap);
           copyIntact();
         });
+  }
+
+  /** Ends the attempt, which has no copy of the range. */
+  void patchOtherRanges(OffsetRange range, Function<Patching.Result, Uncopied> outcome) {
+    List<OffsetRange> others =
+        log.damage().ranges().stream()
+            .filter(each -> purpose == Purpose.REPAIR) // A guided repair follows the patches.
+            .filter(each -> each.countBetween(segment.baseOffset(), segment.endOffset()) > 0)
+            .filter(each -> !each.contains(range.startOffset()))
+            .map(
+                each ->
+                    new OffsetRange(
+                        Math.max(each.startOffset(), segment.baseOffset()),
+                        Math.min(each.endOffset(), segment.endOffset())))
+            .toList();
+    new Patching(
+            each -> parts.sources.of(partition, each.startOffset()),
+            this::ask,
+            (each, copy, done) -> onWorker(() -> rewrite.patch().write(each, copy), done),
+            patches -> discard(outcome.apply(patches)))
+        .start(others, patchOffset);
+  }
+
+  void checkMarkers(Copy copy, Runnable passed, Runnable failed) {
+    isAsking = true;
+    markers.run(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
   }
 
   private void install(Indexed indexed) {
@@ -311,7 +340,7 @@ final class SegmentRepair {
         });
   }
 
-  private <T> void onWorker(Callable<T> step, Consumer<T> done) {
+  <T> void onWorker(Callable<T> step, Consumer<T> done) {
     parts.loop.work(
         ShardPools.REPAIR,
         step,
@@ -325,11 +354,11 @@ final class SegmentRepair {
         failure -> discard(hold.mustEnd() ? new Interrupted() : new Failed(failure)));
   }
 
-  private void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
+  void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
     ask(source, range, isCompacted(range) || guide.isPresent(), answered);
   }
 
-  private void askCommitted(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
+  void askCommitted(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
     ask(source, range, true, answered);
   }
 
@@ -342,7 +371,7 @@ final class SegmentRepair {
         source, partition, request, answer -> whenAnswered(() -> answered.accept(answer)));
   }
 
-  private boolean isCompacted(OffsetRange range) {
+  boolean isCompacted(OffsetRange range) {
     return log.compaction().mayHaveChanged(segment)
         && log.compaction().removals().replacingEndOffset() > range.startOffset();
   }
@@ -381,202 +410,5 @@ final class SegmentRepair {
     rewrite.close();
     ended.accept(outcome);
     parts.holds.release(hold);
-  }
-
-  /** Asks one source after the other for the beginning of a range. */
-  private final class Search implements CopyCompaction.Steps {
-    private final OffsetRange range;
-    // Only finds out whether an attempt is worth while.
-    private final boolean isProbe;
-    private final Iterator<Holder> remaining;
-    private final SortedSet<Integer> silent = new TreeSet<>();
-    private final SortedSet<Integer> undamaged = new TreeSet<>();
-    private final SortedSet<Integer> unfitting = new TreeSet<>();
-    private final List<Guide> guides = new ArrayList<>();
-    private Holder source;
-
-    Search(OffsetRange range, boolean isProbe) {
-      this.range = range;
-      this.isProbe = isProbe;
-      this.remaining =
-          parts.sources.of(partition, range.startOffset()).stream()
-              .sorted(Comparator.comparing(it -> !guide.map(Guide::source).equals(Optional.of(it))))
-              .iterator();
-    }
-
-    void start() {
-      if (givenUp.filter(lost -> lost.takesCopyOf(range)).isPresent()) {
-        onNoCopy();
-      } else {
-        askNext();
-      }
-    }
-
-    private void askNext() {
-      if (!remaining.hasNext()) {
-        onNoCopy();
-        return;
-      }
-      source = remaining.next();
-      ask(source, range, this::onAnswer);
-    }
-
-    private void onNoCopy() {
-      Optional<Copy> gap = givenUp.flatMap(lost -> lost.replacement(range));
-      // The markers are planned for gaps that are left in the order of the log.
-      if (gap.isEmpty() || !unfitting.isEmpty() || hasEarlierDamage()) {
-        patchOtherRanges();
-      } else if (isProbe) {
-        copyIntact();
-      } else {
-        leaveGap(gap.get());
-      }
-    }
-
-    private void patchOtherRanges() {
-      List<OffsetRange> others =
-          log.damage().ranges().stream()
-              .filter(each -> purpose == Purpose.REPAIR) // A guided repair follows the patches.
-              .filter(each -> each.countBetween(segment.baseOffset(), segment.endOffset()) > 0)
-              .filter(each -> !each.contains(range.startOffset()))
-              .map(
-                  each ->
-                      new OffsetRange(
-                          Math.max(each.startOffset(), segment.baseOffset()),
-                          Math.min(each.endOffset(), segment.endOffset())))
-              .toList();
-      new Patching(
-              each -> parts.sources.of(partition, each.startOffset()),
-              SegmentRepair.this::ask,
-              (each, copy, done) -> onWorker(() -> rewrite.patch().write(each, copy), done),
-              patches ->
-                  discard(new Uncopied(range, silent, undamaged, unfitting, guides, patches)))
-          .start(others, patchOffset);
-    }
-
-    /** A set-aside log is no reason to wait, or to copy this replica again. */
-    private void note(Set<Integer> sources) {
-      if (!source.isSetAside()) {
-        sources.add(source.id());
-      }
-    }
-
-    private void onAnswer(Optional<Copy> answer) {
-      if (answer.isEmpty()) {
-        note(silent);
-        askNext();
-        return;
-      }
-      Copy copy = answer.get();
-      if (!copy.source().isDamaged()) {
-        note(undamaged);
-      }
-      if (copy.endOffset() > Math.max(copy.startOffset(), range.startOffset())
-          && copy.startOffset() <= Math.max(range.startOffset(), log.logStartOffset())) {
-        onCopy(copy);
-      } else {
-        askNext();
-      }
-    }
-
-    private void onCopy(Copy copy) {
-      boolean isAllowed = mayDiffer(copy);
-      if (isProbe) {
-        probe(copy, isAllowed || mayBeMadeToFit(copy));
-      } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
-        // The very same batches need no check, which reads the whole log before them.
-        fill(this, copy, false, () -> fillIfMarked(copy));
-      } else {
-        fill(this, copy, isAllowed, () -> makeFit(copy));
-      }
-    }
-
-    private boolean mayDiffer(Copy copy) {
-      // The bucket doesn't tell how its records were compacted.
-      boolean isUnknown = source.isBucket() && isCompacted(range);
-      return !isUnknown && !expiresTooEarly(copy) && rules.allow(range.startOffset(), copy);
-    }
-
-    /** A lagging follower would drop its log, which may have the only copy of earlier damage. */
-    private boolean expiresTooEarly(Copy copy) {
-      return mayLackExpired(copy) && hasEarlierDamage();
-    }
-
-    private boolean mayLackExpired(Copy copy) {
-      return CopyRules.expiredEndOffset(range.startOffset(), copy) > 0;
-    }
-
-    private boolean mayBeMadeToFit(Copy copy) {
-      return !source.isBucket()
-          && !source.isSetAside()
-          && !expiresTooEarly(copy)
-          && rules.hasSameHistory(copy)
-          && (rules.mayBringBack(range.startOffset(), copy)
-              ? CopyCompaction.isAllowed(log, copy, parts.loop.timestampMs())
-              : mayLackExpired(copy));
-    }
-
-    private void makeFit(Copy copy) {
-      if (!mayBeMadeToFit(copy)) {
-        onUnfitting();
-      } else if (rules.mayBringBack(range.startOffset(), copy)) {
-        new CopyCompaction(
-                log,
-                rules,
-                this,
-                copy,
-                rest -> rest.ifPresentOrElse(this::onCopy, this::onUnfitting))
-            .start(parts.uniqueIds.get());
-      } else if (guide.filter(ahead -> ahead.hasGiven(source, copy)).isPresent()) {
-        // A guide that has given records up may have its markers at other offsets.
-        checkMarkers(
-            copy,
-            () -> fill(this, copy, () -> rewrite.fillAfterSurviving(copy), this::onUnfitting),
-            this::onUnfitting);
-      } else {
-        guides.add(new Guide(source, copy.source().segmentsHash()));
-        onUnfitting();
-      }
-    }
-
-    @Override
-    public void askCommitted(OffsetRange later, Consumer<Optional<Copy>> answered) {
-      SegmentRepair.this.askCommitted(source, later, answered);
-    }
-
-    @Override
-    public <T> void onWorker(Callable<T> step, Consumer<T> done) {
-      SegmentRepair.this.onWorker(step, done);
-    }
-
-    private boolean hasEarlierDamage() {
-      return log.damage().existsBefore(segment.baseOffset());
-    }
-
-    private void probe(Copy copy, boolean mayDiffer) {
-      onWorker(
-          () -> mayDiffer || rewrite.patch().fits(range, copy),
-          fits -> {
-            if (fits) {
-              copyIntact();
-            } else {
-              onUnfitting();
-            }
-          });
-    }
-
-    private void fillIfMarked(Copy copy) {
-      checkMarkers(copy, () -> fill(this, copy, true, () -> makeFit(copy)), () -> makeFit(copy));
-    }
-
-    private void checkMarkers(Copy copy, Runnable passed, Runnable failed) {
-      isAsking = true;
-      markers.run(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
-    }
-
-    void onUnfitting() {
-      note(unfitting);
-      askNext();
-    }
   }
 }

@@ -35,7 +35,8 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     }
     Partial<List<LostRecords>> lost = findLost(reports.value());
     boolean isConfirmed =
-        !lost.value().isEmpty() && plan.confirms(connection, out -> print(lost.value(), out));
+        !lost.value().isEmpty()
+            && plan.confirms(connection, out -> print(topic.name(), lost.value(), out));
     if (isConfirmed) {
       lost.value().forEach(each -> connection.await(each.giveUp(run.admin().tools())));
       connection.known(run.awaitRepairs());
@@ -80,12 +81,12 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
             it -> it.number() == partition.partition() && it.leader().orElse(-1) == broker.id());
   }
 
-  private void print(List<LostRecords> lost, PrintWriter out) {
+  static void print(String topic, List<LostRecords> lost, PrintWriter out) {
     List<String> gaps = lost.stream().flatMap(each -> each.places().stream()).toList();
     if (!gaps.isEmpty()) {
       out.println("No replica has a good copy of:");
       gaps.forEach(place -> out.println("  " + place));
-      out.println("Giving these offsets up can't be undone. " + consequence());
+      out.println("Giving these offsets up can't be undone. " + consequence(topic));
     }
     if (!unfitting(lost).isEmpty()) {
       out.println("Only replicas that have compacted differently have a copy of:");
@@ -111,8 +112,8 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     }
   }
 
-  private String consequence() {
-    return switch (topic.name()) {
+  private static String consequence(String topic) {
+    return switch (topic) {
       case TopicImage.CONSUMER_OFFSETS ->
           "Groups may get older offsets, or none. Check their offsets before their consumers start.";
       case TopicImage.TRANSACTION_STATE ->

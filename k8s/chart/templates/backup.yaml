@@ -38,7 +38,7 @@ spec:
                 {{- end }}
               env:
                 - {name: GOFKA_BOOTSTRAP, value: "{{ include "gofka.host" . }}:9092"}
-                # The image gives commands a small heap and only the first compiler.
+                # The default resources leave room for this heap.
                 - {name: GOFKA_OPTS, value: "-Xmx256m -XX:TieredStopAtLevel=4"}
                 {{- include "gofka.login" . | indent 16 }}
                 {{- with $bucket.secret }}

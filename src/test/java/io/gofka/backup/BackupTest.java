@@ -125,6 +125,54 @@ class BackupTest {
   }
 
   @Test
+  void topicThatIsCreatedAgainDuringARoundDoesNotGetTheOldOffsets() {
+    var lossy = new TopicPartition("lossy", 0);
+    cluster.log(lossy).produce(false);
+    cluster.offsets.put(lossy, new GroupView.Offset(1, ""));
+    cluster.afterReadingGroups =
+        () -> {
+          cluster.offsets.remove(lossy);
+          cluster.log(lossy).recreate();
+          cluster.log(lossy).produce(false);
+          cluster.log(lossy).endTransactions();
+        };
+
+    Round.Result result = fixture.round();
+
+    assertEquals(Map.of(), result.point().groups());
+    assertEquals(
+        List.of("Topic 'lossy' is incomplete. It has changed during the round."),
+        result.point().problems());
+    assertTrue(fixture.round().name().isComplete());
+  }
+
+  @Test
+  void halfRestoredTopicMakesThePointIncomplete() {
+    PointName good = roundWithNewRecords().name();
+    cluster.restoring.add("plain");
+
+    assertEquals(
+        List.of("Topic 'plain' is incomplete. Its restore is unfinished; see `gofka mirror`."),
+        roundWithNewRecords().point().problems());
+    assertEquals(good, fixture.plan(fixture.target(), topic("plain")).point());
+    cluster.restoring.clear();
+    assertTrue(fixture.round().name().isComplete());
+  }
+
+  @Test
+  void topicWhoseRestoreBeginsDuringARoundIsLeftToTheNextRound() {
+    cluster.afterReadingGroups =
+        () -> {
+          cluster.addPartition("late");
+          cluster.restoring.add("late");
+        };
+
+    assertEquals(Optional.empty(), fixture.round().point().topic("late"));
+    cluster.restoring.clear();
+    assertTrue(fixture.round().point().topic("late").orElseThrow().isComplete());
+  }
+
+  @Test
   void packsOfDeletedRecordsExpireThoughTheTopicLivesOn() {
     Deque<Long> ends = new ArrayDeque<>();
     for (int hour = 0; hour < 30 * 24; hour++) {

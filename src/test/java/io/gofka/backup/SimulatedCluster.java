@@ -57,6 +57,8 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
 
   final Map<TopicPartition, GroupView.Offset> offsets = new TreeMap<>();
   final Set<String> forbidden = new HashSet<>();
+  final Set<String> restoring = new HashSet<>();
+  Runnable afterReadingGroups = () -> {};
   long retentionMs = 604_800_000;
   boolean isFaulty;
   boolean isBusy;
@@ -211,7 +213,22 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   }
 
   @Override
+  public Map<String, UUID> topicIds() {
+    Map<String, UUID> ids = new HashMap<>();
+    topics.forEach((name, logs) -> ids.put(name, logs.get(0).leader().topicId()));
+    return ids;
+  }
+
+  @Override
+  public Listing<Set<String>> restoringTopics() {
+    return Listing.of(Set.copyOf(restoring));
+  }
+
+  @Override
   public Listing<SourceView> read(List<SourceReader.Copied> earlier) {
+    var groups = Map.of(GROUP, new GroupView(1, Set.of(), Map.copyOf(offsets)));
+    afterReadingGroups.run();
+    afterReadingGroups = () -> {};
     Map<String, Listing<SourceView.Topic>> view = new HashMap<>();
     topics.forEach(
         (name, logs) -> {
@@ -235,7 +252,6 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
                       new SourceView.Topic(
                           logs.get(0).leader().topicId(), logs.size(), 3, Listing.of(settings))));
         });
-    var groups = Map.of(GROUP, new GroupView(1, Set.of(), Map.copyOf(offsets)));
     return Listing.of(new SourceView(ID, view, Listing.of(groups), Listing.failed("")));
   }
 

@@ -10,10 +10,18 @@ import io.gofka.mirror.plan.SourceView;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** The cluster that a round reads, and the event loop of its client. Calls block. */
 public interface BackupSource extends Clock {
+  /** By name. An id is zero if the cluster doesn't tell it. */
+  Map<String, UUID> topicIds();
+
+  /** The topics of unfinished restores; a failure if the user may not ask. */
+  Listing<Set<String>> restoringTopics();
+
   /** See {@link SourceReader#read(List)}. */
   Listing<SourceView> read(List<SourceReader.Copied> earlier);
 

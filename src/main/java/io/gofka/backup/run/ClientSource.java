@@ -3,10 +3,14 @@ package io.gofka.backup.run;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.copy.ClientSourceLogs;
 import io.gofka.mirror.copy.SourceLogs;
 import io.gofka.mirror.plan.Listing;
@@ -14,6 +18,7 @@ import io.gofka.mirror.plan.PlannedPromotion.End;
 import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.SourceView;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.admin.TopicListing;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.Kind;
@@ -22,9 +27,12 @@ import io.gofka.tools.clusterfile.apply.Applier;
 import io.gofka.tools.clusterfile.format.ClusterFileWriter;
 import io.gofka.tools.clusterfile.plan.Export;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,6 +56,37 @@ public final class ClientSource implements BackupSource {
     this.tools = Tools.of(client);
     this.cluster = ClientAdmin.of(client).parts().calls().cluster();
     this.reader = new SourceReader(tools, selection);
+  }
+
+  @Override
+  public Map<String, UUID> topicIds() {
+    TopicListing listed = tools.topics().listing().await().indefinitely();
+    Map<String, UUID> ids = new HashMap<>();
+    listed.errors().keySet().forEach(name -> ids.put(name, Uuids.ZERO));
+    listed.topics().forEach((name, layout) -> ids.put(name, layout.id()));
+    return ids;
+  }
+
+  @Override
+  public Listing<Set<String>> restoringTopics() {
+    try {
+      return Listing.of(
+          tools.mirrors().list().await().indefinitely().stream()
+              .filter(mirror -> mirror.source().startsWith(MirrorImage.RESTORED_POINT))
+              .flatMap(restore -> restore.topics().stream())
+              .filter(topic -> topic.state() != State.PROMOTED.code())
+              .map(topic -> topic.name())
+              .collect(Collectors.toSet()));
+    } catch (GofkaException failure) {
+      if (failure.getCause() instanceof ClientException cause
+          && cause.kind() == ClientException.Kind.UNSUPPORTED) {
+        return Listing.of(Set.of()); // Apache Kafka has no restores.
+      }
+      if (failure.code().equals(Optional.of(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.toString()))) {
+        return Listing.failed("the user needs Describe on the cluster");
+      }
+      throw failure;
+    }
   }
 
   @Override

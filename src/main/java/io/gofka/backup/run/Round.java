@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -77,7 +78,7 @@ public final class Round {
   private final Progress progress;
   private final long beganMs;
   private final List<TopicCopy> copies = new ArrayList<>();
-  private final List<SavedTopic> unreadable = new ArrayList<>();
+  private final List<SavedTopic> incomplete = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private Listing<Map<String, GroupView>> groups;
   private String clusterFile;
@@ -165,7 +166,13 @@ public final class Round {
     }
   }
 
+  /**
+   * Groups name their topics without ids. So a topic is copied only if it had its id, and was not
+   * being restored, before the groups were read.
+   */
   private void readCluster(Map<String, SavedTopic> earlier) {
+    Map<String, UUID> idsBefore = source.topicIds();
+    Set<String> restoring = restoringTopics();
     Listing<SourceView> answer =
         source.read(
             earlier.values().stream()
@@ -185,7 +192,20 @@ public final class Round {
     }
     groups = view.groups();
     new TreeMap<>(view.topics())
-        .forEach((name, topic) -> add(name, topic, Optional.ofNullable(earlier.get(name))));
+        .forEach(
+            (name, topic) -> {
+              Optional<SavedTopic> saved = Optional.ofNullable(earlier.get(name));
+              if (restoring.contains(name)) {
+                addIncomplete(name, saved, "Its restore is unfinished; see `gofka mirror`.");
+              } else if (topic.value().stream()
+                  .allMatch(it -> it.id().equals(idsBefore.get(name)))) {
+                add(name, topic, saved);
+              } else if (idsBefore.containsKey(name) || saved.isPresent()) {
+                addIncomplete(name, saved, "It has changed during the round.");
+              } else {
+                warn("Topic '" + name + "' was created during the round. The next round saves it.");
+              }
+            });
     if (!view.leftOut().isEmpty()) {
       warn(
           "Without --topics, these topics are left out: "
@@ -199,23 +219,33 @@ public final class Round {
     }
   }
 
+  private Set<String> restoringTopics() {
+    Listing<Set<String>> restoring = source.restoringTopics();
+    if (restoring.value().isEmpty()) {
+      warn("A half-restored topic would pass for complete: " + restoring.failure());
+    }
+    return restoring.value().orElse(Set.of());
+  }
+
+  private Chain newChain() {
+    return new Chain(random.nextLong(), beganMs, 0, 0);
+  }
+
+  /** The point keeps the topic's earlier records. */
+  private void addIncomplete(String name, Optional<SavedTopic> earlier, String problem) {
+    var settings = new SourceView.Settings(Map.of(), Set.of());
+    var none = new SavedTopic(name, Uuids.ZERO, 0, "", settings, newChain(), List.of());
+    incomplete.add(earlier.orElse(none).with(problem));
+  }
+
   private void add(String name, Listing<SourceView.Topic> listed, Optional<SavedTopic> earlier) {
-    var newChain = new Chain(random.nextLong(), beganMs, 0, 0);
     String failure =
         listed.value().map(topic -> topic.settings().failure()).orElse(listed.failure());
     if (!failure.isEmpty()) {
-      var none =
-          new SavedTopic(
-              name,
-              Uuids.ZERO,
-              0,
-              "",
-              new SourceView.Settings(Map.of(), Set.of()),
-              newChain,
-              List.of());
-      unreadable.add(earlier.orElse(none).with("It can't be read: " + failure + "."));
+      addIncomplete(name, earlier, "It can't be read: " + failure + ".");
       return;
     }
+    Chain newChain = newChain();
     SourceView.Topic topic = listed.value().orElseThrow();
     SourceView.Settings settings = restorable(topic.settings().value().orElseThrow());
     Cleaning cleaning = Cleaning.of(settings);
@@ -331,7 +361,7 @@ public final class Round {
           "The round stood still for so long that another run may have deleted its packs. Run it again.");
     }
     List<SavedTopic> topics =
-        Stream.concat(copies.stream().map(TopicCopy::saved), unreadable.stream())
+        Stream.concat(copies.stream().map(TopicCopy::saved), incomplete.stream())
             .sorted(Comparator.comparing(SavedTopic::name))
             .toList();
     var point =

@@ -94,6 +94,8 @@ final class RunBackup implements Callable<Integer> {
           "After each complete round, write its time for Prometheus: to a file for the node exporter, or to a Pushgateway, as http://HOST:9091/metrics/job/backup.")
   private String metrics;
 
+  private boolean isForeign;
+
   @Override
   public Integer call() {
     OptionalLong keepMs =
@@ -123,12 +125,18 @@ final class RunBackup implements Callable<Integer> {
     }
   }
 
-  /** A round that fails says why, and the next round tries again. */
+  /**
+   * A round that fails says why, and the next round tries again, except in another cluster's
+   * backup.
+   */
   private int repeat(Storage storage, OptionalLong keepMs, long everyMs) {
     try {
       while (true) {
         long nextMs = Clock.SYSTEM.nowMs() + everyMs;
-        var unused = round(storage, keepMs);
+        int exitCode = round(storage, keepMs);
+        if (isForeign) {
+          return exitCode;
+        }
         Thread.sleep(Math.max(0, nextMs - Clock.SYSTEM.nowMs()));
       }
     } catch (InterruptedException stopped) {
@@ -139,7 +147,17 @@ final class RunBackup implements Callable<Integer> {
 
   private int round(Storage storage, OptionalLong keepMs) {
     return connection.use(
-        client -> Location.reporting(connection, () -> round(client, storage, keepMs)));
+        client ->
+            Location.reporting(
+                connection,
+                () -> {
+                  try {
+                    return round(client, storage, keepMs);
+                  } catch (BackupException failure) {
+                    isForeign = failure.kind() == BackupException.Kind.BACKUP_FOREIGN;
+                    throw failure;
+                  }
+                }));
   }
 
   private int round(Gofka client, Storage storage, OptionalLong keepMs) {

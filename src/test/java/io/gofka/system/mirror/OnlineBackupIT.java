@@ -3,6 +3,7 @@ package io.gofka.system.mirror;
 import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -101,6 +102,19 @@ class OnlineBackupIT {
       backup(0, "restore", address, "--yes");
       assertEquals(expected, content(cluster));
       assertTakesTransactions(cluster);
+    }
+  }
+
+  @Test
+  void roundsEndAtTheBackupOfAnotherCluster() throws Exception {
+    try (var both = new MirrorFixture()) {
+      both.source.createTopic("orders", 1, Map.of());
+      String kafka = backup(0, "run", "--bootstrap=" + both.source.bootstrap());
+      assertTrue(kafka.contains("complete point with 1 topic"), kafka);
+      assertFalse(kafka.contains("half-restored"), kafka);
+
+      String refusal = backup(1, "run", "--bootstrap=" + both.target.bootstrap(), "--every=1h");
+      assertTrue(refusal.contains("Give each cluster its own folder"), refusal);
     }
   }
 

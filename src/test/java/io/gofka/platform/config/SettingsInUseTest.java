@@ -2,6 +2,7 @@ package io.gofka.platform.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.tls.TlsSettings;
 import io.gofka.support.InCi;
 import java.util.Collection;
@@ -51,6 +52,7 @@ class SettingsInUseTest {
                     isPassedOn(key)
                         || isLimitForGroups(key)
                         || TlsSettings.NAMES.contains(key.name())
+                        || ProtectionRule.SETTINGS.contains(key.name())
                         || DONE_BY_THE_READER.contains(key.name()))));
   }
 

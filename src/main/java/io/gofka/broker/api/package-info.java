@@ -22,8 +22,8 @@
  *       small example that answers from the metadata, {@code CreatePartitionsHandler} one that asks
  *       the active controller. An API that only checks a permission on the cluster before that is
  *       one more method of {@link ForwardingHandler}.
- *   <li>Register it in {@link BrokerApis}, or in {@link ControllerApis} if a controller's own
- *       listener offers it, too.
+ *   <li>Register it in {@link BrokerApis} or {@code RareApis}, or in {@link ControllerApis} if a
+ *       controller's own listener offers it, too.
  *   <li>If it changes the cluster, add it to {@code AdminRequests} in {@code audit}.
  *   <li>Add it to {@code authorization.yaml}, and to the table in {@code docs/protocol.md}, which
  *       {@code ProtocolPageTest} writes with {@code -Dgofka.rewrite=true}.

@@ -80,7 +80,7 @@ class ProtocolPageTest {
   }
 
   private static String nameOf(ApiHandler<?> handler) {
-    return (handler instanceof LazyHandler<?> lazy ? lazy.handler().get() : handler)
+    return (handler instanceof LazyHandler<?> lazy ? lazy.handler() : handler)
         .getClass()
         .getSimpleName();
   }

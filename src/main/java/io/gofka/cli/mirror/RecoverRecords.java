@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = {
       "After a forced promotion, append the committed records that only the source has, after asking. Groups without offsets here get the source's.",
-      "It compares all records of the promoted topics, and sends none twice. If it is interrupted, run it again."
+      "It compares all records of the promoted topics. If it is interrupted, wait until the replicas are in sync, and run it again. Two runs at once can append records twice."
     },
     abbreviateSynopsis = true)
 final class RecoverRecords implements Callable<Integer> {

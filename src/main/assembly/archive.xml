@@ -61,6 +61,10 @@
         <include>src/main/resources/META-INF/NOTICE</include>
         <include>src/main/resources/proto/**</include>
         <include>src/test/java/io/gofka/simulation/package-info.java</include>
+        <include>src/test/java/io/gofka/system/differential/package-info.java</include>
+        <include>src/test/java/io/gofka/system/docker/package-info.java</include>
+        <include>src/test/java/io/gofka/system/operators/package-info.java</include>
+        <include>src/test/java/io/gofka/system/package-info.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

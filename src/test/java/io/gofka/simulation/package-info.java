@@ -27,5 +27,19 @@
  * io.gofka.simulation.AgreedMetadata}, {@link io.gofka.simulation.MetadataHistory}, {@link
  * io.gofka.simulation.CommittedRecords} and {@link io.gofka.simulation.TransactionHistory} what
  * must hold all the same. {@link io.gofka.simulation.Mutant} shows that a bug would be found.
+ *
+ * <p>Models replace gRPC between nodes, Kafka's listeners with their handlers, the mirrors'
+ * clients, and the files of the metadata log. An exception in a callback fails the seed. {@code
+ * FaultSequence} adds orders of faults that random seeds rarely reach. In the long run, the tests
+ * named {@code rareSituationsAreReached} try seeds until they have reached the rare situations.
+ *
+ * <p>In {@code LastCopySimulation}, each broker has one log directory, and a restored backup leaves
+ * out the controllers. The other simulations of brokers also cut the power and replace disks, but
+ * where their invariants need every committed record, the last copy survives. In {@code
+ * DamageSimulationTest}, segments, indexes and snapshots rot, killed brokers lose sectors of their
+ * logs' ends, and disks stall.
+ *
+ * <p>{@code MutationTest} tries consecutive seeds, usually up to 500, beginning with the seed that
+ * last found the mutant. That seed must pass without the mutant.
  */
 package io.gofka.simulation;

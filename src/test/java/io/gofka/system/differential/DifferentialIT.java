@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Gofka answers as Apache Kafka does. The options are in docs/testing.md. */
+/** Gofka answers as Apache Kafka does. The package's description has the options. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // All shapes add to the same survey.
 class DifferentialIT {
   private static final Path REPORT = Path.of("target", "differential.txt");

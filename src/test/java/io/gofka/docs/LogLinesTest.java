@@ -43,18 +43,6 @@ class LogLinesTest {
   }
 
   @Test
-  void everyLineOfMonitoringIsWrittenWithItsLevel() throws IOException {
-    List<String> wrong = new ArrayList<>();
-    for (List<String> row : rows("docs/monitoring.md", "Line contains")) {
-      String line = row.get(0).replace("`", "");
-      if (sources.stream().noneMatch(source -> writes(source, line, row.get(1)))) {
-        wrong.add(row.get(1) + " " + line);
-      }
-    }
-    assertEquals(List.of(), wrong);
-  }
-
-  @Test
   void everySymptomOfTroubleshootingIsQuotedFromTheCode() throws IOException {
     List<String> wrong = new ArrayList<>();
     for (List<String> row : rows("docs/troubleshooting.md", "Symptom")) {

@@ -13,5 +13,11 @@
  * epoch} what the three newer kinds share: epochs, sessions, the way of a member to its target
  * assignment. {@code assign} has the assignors, {@code migration} the change between the classic
  * and the consumer protocol, and {@code story} the cause and duration of rebalances.
+ *
+ * <p>A coordinator that can't reach the controllers may have been replaced. So it returns offsets
+ * only after the other brokers confirm that it is still the coordinator. That doesn't cover a
+ * reassignment of its partition of which it hasn't learnt.
+ *
+ * <p>A jump of the wall clock by up to an hour affects no session or rebalance.
  */
 package io.gofka.coordinator.group;

@@ -26,6 +26,9 @@
  * compaction can remove that batch, so once anything shows such a restore, each log without that
  * proof is set aside.
  *
+ * <p>A log that is too damaged to open, or that has no topic id, is set aside too, unless it is the
+ * partition's only replica.
+ *
  * <p>A broker that loses a log directory between its inspection and its start isn't elected during
  * the hold, for a partition with several replicas.
  *

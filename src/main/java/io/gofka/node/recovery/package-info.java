@@ -24,5 +24,9 @@
  * <p>If logs are lost or may have diverged, nothing is ever deleted in a folder with uploads that
  * the plan leaves out. If the bucket is down and the metadata has no tiered topic, the plan goes on
  * without the bucket.
+ *
+ * <p>A restart that the metadata doesn't know looks like a copy's start. So the plan asks, also
+ * without a copy, if logs are lost, or if records in the bucket were deleted or have expired since
+ * that restart.
  */
 package io.gofka.node.recovery;

@@ -8,5 +8,13 @@
  * <p>{@link ShardMarkers} appends transaction markers, {@link ShardMirrors} serves mirrors, and
  * {@link RecordDeletion} raises log start offsets. {@link AppendWatch} counts and samples the
  * appended records.
+ *
+ * <p>Every produced record is checked, also in compressed batches. A batch that consumers couldn't
+ * read is refused with {@code INVALID_RECORD}. A wrong {@code maxTimestamp} and wrong offsets
+ * within a batch are corrected.
+ *
+ * <p>If a failed write can't be undone, its outcome is unknown, and the producer gets {@code
+ * REQUEST_TIMED_OUT}. After a failed sync, the broker checks the unsynced records, and writes them
+ * again.
  */
 package io.gofka.log.shard.append;

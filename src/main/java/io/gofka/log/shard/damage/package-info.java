@@ -19,5 +19,24 @@
  *   <li>If no source has a good copy that fits, an operator can give the offsets up: see {@link
  *       ShardLosses}.
  * </ol>
+ *
+ * <h2>Limits</h2>
+ *
+ * <ul>
+ *   <li>A flipped bit costs one batch. A damaged batch header or an unreadable sector costs about 4
+ *       KiB of batches.
+ *   <li>A set-aside log is a source only if it is whole, and its broker runs.
+ *   <li>Without an intact copy, the broker asks again every 30 seconds. Other damage is repaired
+ *       meanwhile, unless it adjoins these batches, or lies in their segment and its copies are
+ *       compacted differently.
+ *   <li>A log for which no copy fits is set aside only if {@code min.insync.replicas} other
+ *       replicas are in sync, one of them undamaged. Until then, a damaged leader hands over to an
+ *       undamaged replica.
+ *   <li>When offsets are given up, lost transaction markers are written anew.
+ *   <li>If all replicas of a compacted partition are damaged, a tombstone may be damaged on one
+ *       replica and expired on the others. {@code gofka scrub --give-up} then offers to take a copy
+ *       that doesn't fit, for one segment in each run. No key loses its value, but a deleted key
+ *       may come back, on some replicas or all.
+ * </ul>
  */
 package io.gofka.log.shard.damage;

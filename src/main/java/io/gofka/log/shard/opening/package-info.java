@@ -10,5 +10,34 @@
  *   <li>If no copy fits and another replica leads, the log is set aside and copied again.
  *   <li>Without another replica, or on an operator's word, {@link LastResort} gives records up.
  * </ul>
+ *
+ * <h2>Synced records</h2>
+ *
+ * <p>These rules also hold for unsynced records, if the machine hasn't restarted since they were
+ * written. A start guesses nothing.
+ *
+ * <ul>
+ *   <li>A replica stays offline while no replica leads and no copy fits, as when the other replicas
+ *       have compacted these batches.
+ *   <li>A partition's only replica gets one damaged range, from the first damage to the last. If no
+ *       intact batch shows where that range ends, the log ends before it, and the rest is set
+ *       aside.
+ *   <li>An only replica stays offline at an unreadable sector, at damage before its last segment,
+ *       and where a transaction may have ended. After {@code gofka scrub --give-up}, its unreadable
+ *       sector becomes a damaged range, unless a transaction may have ended there.
+ * </ul>
+ *
+ * <h2>Records that a power failure may have torn</h2>
+ *
+ * <p>The log ends at the damage. A replica keeps the cut bytes in a {@code .damaged} file, and
+ * elections don't count its log as whole. A partition's only replica sets the intact batches behind
+ * the damage aside.
+ *
+ * <h2>Leader epochs</h2>
+ *
+ * <p>No CRC protects a batch's leader epoch. A start corrects a last epoch that hasn't begun. An
+ * epoch that has begun, and fits its neighbours, makes the replicas differ: the followers copy that
+ * batch again. If that replica wins an election after a power failure, unsynced records that only
+ * other replicas have are set aside.
  */
 package io.gofka.log.shard.opening;

@@ -23,6 +23,7 @@
  *
  * <p>A claim also allows deletions in folders that another cluster has restored topics from. If
  * that cluster runs, it pauses these deletions again. A claim never deletes folders that only the
- * copy has created, or that a recovery has assigned to no topic.
+ * copy has created, or that a recovery has assigned to no topic. {@code gofka tiered restore} lists
+ * these folders, and the operator deletes them.
  */
 package io.gofka.log.tier.owner;

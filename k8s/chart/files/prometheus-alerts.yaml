@@ -281,15 +281,19 @@ groups:
           summary: "{{ $labels.instance }} leaves out the {{ $value }} smallest lags."
           description: "Delete groups that are not needed."
 
-  # The metric comes from `gofka backup run --metrics`, through the node exporter or a Pushgateway.
+  # The metrics come from `gofka backup run --metrics`, through the node exporter or a Pushgateway.
+  # A time in the future counts as old. A new backup has two hours for its first complete round.
   - name: gofka-backups
     rules:
       - alert: GofkaBackupOld
-        expr: time() - max by (cluster_id) (gofka_backup_complete_timestamp_seconds) > 2 * 3600
+        expr: >-
+          abs(time() - max by (cluster_id, location) (gofka_backup_complete_timestamp_seconds)) > 2 * 3600
+          or max by (location) ((gofka_backup_info and gofka_backup_info offset 2h)
+          unless ignoring (cluster_id) gofka_backup_complete_timestamp_seconds)
         labels: {severity: warning}
         annotations:
-          summary: "The last complete backup of cluster {{ $labels.cluster_id }} is {{ $value | humanizeDuration }} old."
-          description: "`gofka backup run` has stopped, fails, or writes incomplete points. Its output says why."
+          summary: "The backup in {{ $labels.location }} has no complete round from the last two hours."
+          description: "`gofka backup run` has stopped, fails, or writes incomplete points; its output says why. Or the clock of its machine is wrong."
 
   - name: gofka-mirrors
     rules:

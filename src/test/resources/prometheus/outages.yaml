@@ -90,3 +90,19 @@ tests:
       - expr: count by (alertname, cluster_id) (ALERTS{alertstate="firing"})
         eval_time: 125m
         exp_samples: [{labels: '{alertname="GofkaBackupOld",cluster_id="stopped"}', value: 1}]
+
+  - name: a backup never completes a round, another needs long for its first, and a clock is ahead
+    interval: 1m
+    input_series:
+      - {series: 'gofka_backup_info{location="never"}', values: 1x130}
+      - {series: 'gofka_backup_info{location="slow"}', values: 1x130}
+      - {series: 'gofka_backup_complete_timestamp_seconds{cluster_id="a",location="slow"}', values: _x100 6000+60x30}
+      - {series: 'gofka_backup_info{location="ahead"}', values: 1x130}
+      - {series: 'gofka_backup_complete_timestamp_seconds{cluster_id="a",location="ahead"}', values: 0+60x120 2592000x9}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 119m, exp_samples: []}
+      - expr: count by (alertname, location) (ALERTS{alertstate="firing"})
+        eval_time: 125m
+        exp_samples:
+          - {labels: '{alertname="GofkaBackupOld",location="never"}', value: 1}
+          - {labels: '{alertname="GofkaBackupOld",location="ahead"}', value: 1}

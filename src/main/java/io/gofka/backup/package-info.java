@@ -17,6 +17,7 @@
  *       changes a point. So a command may be killed at any moment, and two runs may overlap.
  *   <li>A point expires only when a later complete point is older than {@code --keep}. A pack is
  *       deleted only if all remaining points could be read, none needs it, and it is a day old.
+ *       Points keep their order when the clock jumps, and a jump makes no point older.
  *   <li>A complete point has every record that the cluster had from the round's start to its end.
  *       Transactions that were committed before the round are whole, and no group is past results
  *       that the point lacks, unless the point has a warning.

@@ -16,6 +16,7 @@ import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.streams.topology.Source;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,16 +35,27 @@ final class BackupFixture {
   final Storage storage;
   OptionalLong keepMs = OptionalLong.of(KEEP_MS);
 
+  Runnable afterPut = () -> {};
+
+  /** Whether objects get their times from the command's clock, as in a local folder. */
+  boolean hasOneClock;
+
+  /** The true time of each point that was ever stored, in the order of writing. */
+  final Map<PointName, Long> writtenAtMs = new LinkedHashMap<>();
+
   BackupFixture(long seed) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     cluster = new SimulatedCluster(random);
     bucket =
-        new MemoryBucket(cluster::timestampMs) {
+        new MemoryBucket(() -> hasOneClock ? cluster.timestampMs() : cluster.trueTimestampMs()) {
           @Override
           public synchronized void put(
               String key, Source source, long position, int length, byte[] md5) throws IOException {
             maybeFail();
             super.put(key, source, position, length, md5);
+            PointName.of(key)
+                .ifPresent(name -> writtenAtMs.putIfAbsent(name, cluster.trueTimestampMs()));
+            afterPut.run();
             maybeFail();
           }
 
@@ -81,7 +93,7 @@ final class BackupFixture {
 
   Cleanup.Deleted expire() {
     try {
-      return new Cleanup(storage).expire(KEEP_MS, cluster.timestampMs());
+      return new Cleanup(storage).expire(keepMs.orElseThrow(), cluster);
     } finally {
       cluster.endCommand();
     }

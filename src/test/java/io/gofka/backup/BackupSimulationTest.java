@@ -10,6 +10,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.backup.SimulatedCluster.Killed;
 import io.gofka.backup.SimulatedTarget.Log;
 import io.gofka.backup.format.PointName;
+import io.gofka.backup.restore.Selection;
 import io.gofka.backup.run.Round;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
@@ -21,9 +22,11 @@ import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Seeds;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,11 +37,12 @@ import org.junit.jupiter.api.Test;
 /**
  * Rounds, expiry and restores among the faults of {@link SimulatedCluster} and {@link
  * SimulatedTarget}. Each complete point is restored and compared with the cluster after its round,
- * and restored again after each expiry.
+ * and restored again after each expiry. The command's clock jumps between rounds and during rounds.
  */
 class BackupSimulationTest {
   private static final Seeds SEEDS = Seeds.of(3, 60, 10);
   private static final int ROUNDS = 25;
+  private static final int MAX_FORWARD_JUMPS = 3;
 
   private enum Situation {
     KILLED,
@@ -48,6 +52,9 @@ class BackupSimulationTest {
     DIVERGED,
     MISSED_DELETIONS,
     PACKS_EXPIRED,
+    EXPIRED_AFTER_A_JUMP_FORWARD,
+    EXPIRED_AFTER_A_JUMP_BACK,
+    JUMP_DURING_A_ROUND,
     RESTORE_REPEATED
   }
 
@@ -71,10 +78,18 @@ class BackupSimulationTest {
     /** What each complete point has restored at first. */
     private final NavigableMap<PointName, String> restored = new TreeMap<>();
 
+    private int forwardJumps;
+    private int backwardJumps;
+
+    /** How many points had been written at the clock's last jump. */
+    private int pointsAtJump;
+
     Run(long seed) {
       fixture = new BackupFixture(seed);
       cluster = fixture.cluster;
       random = fixture.random;
+      fixture.hasOneClock = seed % 3 != 2;
+      fixture.keepMs = OptionalLong.of(seed % 2 == 0 ? DAY_MS : KEEP_MS);
     }
 
     void run() {
@@ -85,6 +100,7 @@ class BackupSimulationTest {
         }
         cluster.isFaulty = true;
         cluster.isBusy = random.nextBoolean();
+        maybeJump();
         var opened = new Backup(fixture.storage);
         if (random.nextInt(6) == 0) {
           reached.add(Situation.OVERLAPPING_RUNS);
@@ -93,6 +109,7 @@ class BackupSimulationTest {
         }
         surviving(() -> round(opened));
         surviving(this::expire);
+        checkExpiredPoints();
       }
       cluster.isFaulty = false;
       cluster.isBusy = false;
@@ -105,13 +122,46 @@ class BackupSimulationTest {
       checkKeptPoints();
     }
 
+    /**
+     * A jump back is longer than the whole run, and a point lies between two jumps. Otherwise, the
+     * clock may show only a shorter pause, which nothing can notice.
+     */
+    private void maybeJump() {
+      if (random.nextInt(8) > 0 || fixture.writtenAtMs.size() == pointsAtJump) {
+        return;
+      }
+      boolean isForward = forwardJumps < MAX_FORWARD_JUMPS && random.nextBoolean();
+      long sizeMs =
+          isForward
+              ? random.nextLong(random.nextBoolean() ? 2 * DAY_MS : 400 * DAY_MS)
+              : -random.nextLong(100 * DAY_MS, 400 * DAY_MS);
+      Runnable jump =
+          () -> {
+            cluster.clockErrorMs += sizeMs;
+            forwardJumps += isForward ? 1 : 0;
+            backwardJumps += isForward ? 0 : 1;
+            pointsAtJump = fixture.writtenAtMs.size();
+          };
+      if (random.nextInt(3) > 0) {
+        jump.run();
+      } else {
+        var unused = cluster.pause(random.nextInt(100)).onSuccess(later -> jump.run());
+      }
+    }
+
     private void surviving(Runnable command) {
+      long clockErrorMs = cluster.clockErrorMs;
       try {
         command.run();
       } catch (Killed killed) {
         reached.add(Situation.KILLED);
       } catch (BackupException failure) {
-        assertEquals(BackupException.Kind.BACKUP_UNAVAILABLE, failure.kind(), failure.getMessage());
+        if (cluster.clockErrorMs != clockErrorMs && failure.getMessage().contains("clock")) {
+          reached.add(Situation.JUMP_DURING_A_ROUND);
+        } else {
+          assertEquals(
+              BackupException.Kind.BACKUP_UNAVAILABLE, failure.kind(), failure.getMessage());
+        }
       }
     }
 
@@ -141,6 +191,7 @@ class BackupSimulationTest {
                       .filter(it -> it.contains(text))
                       .forEach(it -> reached.add(situation)));
       if (result.name().isComplete()) {
+        assertEquals(result.name(), fixture.plan(fixture.target(), Selection.EVERYTHING).point());
         SimulatedTarget target = restore(result.name());
         before.forEach(
             (name, batches) ->
@@ -198,24 +249,34 @@ class BackupSimulationTest {
         reached.add(Situation.PACKS_EXPIRED);
         checkKeptPoints();
       }
+      if (deleted.points() > 0 && forwardJumps > 0) {
+        reached.add(Situation.EXPIRED_AFTER_A_JUMP_FORWARD);
+      }
+      if (deleted.points() > 0 && backwardJumps > 0) {
+        reached.add(Situation.EXPIRED_AFTER_A_JUMP_BACK);
+      }
     }
 
     private void checkKeptPoints() {
-      var names = new Backup(fixture.storage).names();
+      restored.keySet().retainAll(new Backup(fixture.storage).names());
       restored.forEach(
-          (name, content) -> {
-            if (names.contains(name)) {
-              assertEquals(content, content(restore(name)), name.toString());
-            } else {
-              assertTrue(
-                  names.tailSet(name).stream()
-                      .anyMatch(
-                          it ->
-                              it.isComplete()
-                                  && it.timestampMs() <= cluster.timestampMs() - KEEP_MS),
-                  name + " has expired early");
+          (name, content) -> assertEquals(content, content(restore(name)), name.toString()));
+    }
+
+    /** By the true time, a point is gone only if a later complete point is older than --keep. */
+    private void checkExpiredPoints() {
+      var names = new Backup(fixture.storage).names();
+      long oldMs = cluster.trueTimestampMs() - fixture.keepMs.orElseThrow();
+      Set<PointName> early = new HashSet<>();
+      fixture.writtenAtMs.forEach(
+          (name, writtenAtMs) -> {
+            if (!names.contains(name)) {
+              early.add(name);
+            } else if (name.isComplete() && writtenAtMs <= oldMs) {
+              early.clear();
             }
           });
+      assertEquals(Set.of(), early);
     }
   }
 

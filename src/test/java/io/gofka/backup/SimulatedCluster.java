@@ -60,6 +60,10 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   final Set<String> restoring = new HashSet<>();
   Runnable afterReadingGroups = () -> {};
   long retentionMs = 604_800_000;
+
+  /** By how much the clock of the command's machine is ahead. */
+  long clockErrorMs;
+
   boolean isFaulty;
   boolean isBusy;
 
@@ -96,7 +100,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
       log.deleteRecords();
     } else if (dice < 20 && topic.equals("table")) {
       log.settle();
-      log.compact(timestampMs(), DELETE_RETENTION_MS);
+      log.compact(trueTimestampMs(), DELETE_RETENTION_MS);
     } else if (dice < 8 && topic.equals("lossy")) {
       log.truncate();
     } else if (dice == 8 && topic.equals("lossy")) {
@@ -378,6 +382,10 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
 
   @Override
   public long timestampMs() {
+    return trueTimestampMs() + clockErrorMs;
+  }
+
+  long trueTimestampMs() {
     return 1_800_000_000_000L + nowMs;
   }
 }

@@ -53,8 +53,8 @@ class PrometheusIT {
   /** This cluster has no bucket. TierMetricsTest checks these names. */
   private static final String OF_BUCKET = "gofka_remote_";
 
-  /** A command writes this metric, and no node has it. OnlineBackupIT checks its name. */
-  private static final String OF_BACKUP = "gofka_backup_complete_timestamp_seconds";
+  /** A command writes these metrics, and no node has them. The backup's tests check their names. */
+  private static final String OF_BACKUP = "gofka_backup_";
 
   /** Metrics without series in this cluster. GrafanaDashboardTest checks their names. */
   private static final Pattern WITHOUT_SERIES =
@@ -284,7 +284,7 @@ class PrometheusIT {
     Pattern.compile("\\b((gofka|jvm|process)_\\w+?)(_bucket|_sum)?\\b")
         .matcher(Files.readString(RULES))
         .results()
-        .filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().equals(OF_BACKUP))
+        .filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().startsWith(OF_BACKUP))
         .forEach(name -> assertTrue(all.contains("# TYPE " + name.group(1) + " "), name.group()));
     assertEquals(List.of(0.0), scraped("gofka_partitions_offline"));
     assertEquals(List.of(1.0), scraped("gofka_group_members{group=\"billing\"}"));

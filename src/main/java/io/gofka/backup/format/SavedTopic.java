@@ -33,6 +33,12 @@ public record SavedTopic(
     return new SavedTopic(name, id, replicas, otherProblem, settings, chain, partitions);
   }
 
+  /** For a clock that has gone back, and so can't tell for how long the copy has been behind. */
+  public SavedTopic withoutCompletionTimes() {
+    var unknown = partitions.stream().map(partition -> partition.completeAt(0)).toList();
+    return new SavedTopic(name, id, replicas, problem, settings, chain, unknown);
+  }
+
   /** The number of the first pack that the topic needs; beyond the last pack if it needs none. */
   public long firstNumber() {
     return partitions.stream()

@@ -16,6 +16,10 @@
  * decimal digits and counts from 1. Killed or overlapping runs leave several packs with one NUMBER.
  * The right packs are found from the point's last pack backwards.
  *
+ * <p>If a point's TIME is not later than its predecessor's, the clock has gone back, and a new
+ * <i>clock epoch</i> begins. From epoch 1 on, the decimal epoch follows the point's ID, as in
+ * TIME-ID-1.point. The order of points is by epoch, and then by TIME.
+ *
  * <h2>Bytes</h2>
  *
  * <p>Numbers are signed and big-endian. A string is an int32 length and UTF-8. A list is an int32
@@ -62,7 +66,7 @@
  *   list     partitions, by their index
  *     int64    start offset; it may lie inside a batch
  *     int64    end offset
- *     int64    when the copy began, or last had all records of the partition
+ *     int64    when the copy began, or last had all records of the partition; 0 if unknown
  *     bool     whether the header of the last batch follows: int64 base offset, int64 last offset,
  *              int64 producer id, int16 producer epoch, int32 base sequence, int64 CRC
  *     list     marks, ascending: int64 NUMBER, int64 offset

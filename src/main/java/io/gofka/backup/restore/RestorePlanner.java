@@ -79,6 +79,10 @@ public final class RestorePlanner {
           new EarlierPoints(backup, name)
               .notes(topics.stream().map(RestorePlan.Topic::saved).toList()));
     }
+    if (name.isInTheFutureAt(target.timestampMs())) {
+      notes.add(
+          "The point is dated in the future, so its age is unknown. The topics' retention may delete restored records at once.");
+    }
     warnOfFewerReplicas(topics);
     warn(point, topics);
     return new RestorePlan(
@@ -88,7 +92,7 @@ public final class RestorePlanner {
   /** The last point that has all that is wanted. */
   private PointName choose() {
     String lack = "";
-    for (PointName name : backup.until(selection.atMs().orElse(Long.MAX_VALUE))) {
+    for (PointName name : backup.until(selection.atMs())) {
       Optional<String> missing = selection.lackOf(readCandidate(name));
       if (missing.isEmpty()) {
         if (!lack.isEmpty()) {

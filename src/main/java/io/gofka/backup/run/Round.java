@@ -51,7 +51,7 @@ public final class Round {
 
   private static final long MAX_TRANSACTION_WAIT_MS = 30_000;
   private static final long TRANSACTION_POLL_MS = 200;
-  private static final long MAX_CLOCK_LEAD_MS = 300_000;
+  private static final long MAX_CLOCK_STEP_BACK_MS = 60_000;
   private static final int MAX_WARNINGS = 100;
   private static final long DEFAULT_KEEP_MS = 7 * 86_400_000L;
 
@@ -88,6 +88,8 @@ public final class Round {
   /** Wall clock: when the point that the round continues was known to be the newest. */
   private long continuedAtMs;
 
+  private long continuedAtMonotonicMs;
+
   /**
    * @param backup opened just now
    */
@@ -104,6 +106,7 @@ public final class Round {
     this.progress = progress;
     this.beganMs = source.timestampMs();
     this.continuedAtMs = beganMs;
+    this.continuedAtMonotonicMs = source.nowMs();
     this.keepMs = options.keepMs().orElse(DEFAULT_KEEP_MS);
   }
 
@@ -129,20 +132,22 @@ public final class Round {
 
   private Map<String, SavedTopic> earlierTopics() {
     for (PointName name : backup.names().descendingSet()) {
-      if (name.timestampMs() > beganMs + MAX_CLOCK_LEAD_MS) {
-        throw new BackupException(
-            Kind.REFUSED,
-            name.key()
-                + " is from the future. Correct this machine's clock, or delete that point.");
-      }
       try {
         Point newest = backup.read(name);
         requireCluster(newest.clusterId());
         keepMs = options.keepMs().orElse(newest.keepMs());
         checksPacks = newest.beganMs() / CHECK_PACKS_EVERY_MS != beganMs / CHECK_PACKS_EVERY_MS;
+        if (name.isInTheFutureAt(beganMs)) {
+          warn(
+              "The point "
+                  + name
+                  + " is dated in the future. This machine's clock is wrong, or that point's clock was wrong.");
+        }
         return options.isFull()
             ? Map.of()
-            : newest.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
+            : newest.topics().stream()
+                .map(topic -> name.timestampMs() > beganMs ? topic.withoutCompletionTimes() : topic)
+                .collect(Collectors.toMap(SavedTopic::name, topic -> topic));
       } catch (BackupException unusable) {
         if (unusable.kind() != Kind.BACKUP_DAMAGED) {
           throw unusable;
@@ -252,7 +257,7 @@ public final class Round {
     Optional<SavedTopic> continued =
         earlier
             .filter(it -> topic.recreation(it.id(), it.partitions().size()).isEmpty())
-            .filter(it -> !cleaning.isCompacted() || beganMs - it.chain().beganMs() < keepMs)
+            .filter(it -> !cleaning.isCompacted() || isYoung(it.chain()))
             .filter(it -> !checksPacks || hasItsPacks(it));
     List<SavedPartition> partitions =
         new ArrayList<>(continued.map(SavedTopic::partitions).orElse(List.of()));
@@ -272,6 +277,11 @@ public final class Round {
             continued.map(it -> cleaning.or(Cleaning.of(it.settings()))).orElse(cleaning),
             source,
             this::warn));
+  }
+
+  /** A chain that is dated in the future may have any age. */
+  private boolean isYoung(Chain chain) {
+    return chain.beganMs() <= beganMs && beganMs - chain.beganMs() < keepMs;
   }
 
   /** Otherwise every later point would pass for complete, and none could be restored. */
@@ -354,12 +364,10 @@ public final class Round {
   }
 
   private Result save() {
+    var present = new Backup(backup.storage()); // Another run may have written points.
     long timestampMs = source.timestampMs();
-    if (timestampMs - continuedAtMs > Cleanup.MIN_KEEP_MS / 2) {
-      throw new BackupException(
-          Kind.UNFINISHED,
-          "The round stood still for so long that another run may have deleted its packs. Run it again.");
-    }
+    long nowMs = source.nowMs();
+    requireSteadyClock(timestampMs - continuedAtMs, nowMs - continuedAtMonotonicMs);
     List<SavedTopic> topics =
         Stream.concat(copies.stream().map(TopicCopy::saved), incomplete.stream())
             .sorted(Comparator.comparing(SavedTopic::name))
@@ -374,13 +382,28 @@ public final class Round {
             offsets(topics),
             clusterFile,
             List.copyOf(warnings));
-    long afterNewestMs = backup.names().isEmpty() ? 0 : backup.names().last().timestampMs() + 1;
-    var name =
-        new PointName(
-            Math.max(timestampMs, afterNewestMs), random.nextLong(), point.problems().isEmpty());
-    backup.write(name, point);
+    boolean isComplete = point.problems().isEmpty();
+    PointName name =
+        present.names().isEmpty()
+            ? new PointName(0, timestampMs, random.nextLong(), isComplete)
+            : present.names().last().next(timestampMs, random.nextLong(), isComplete);
+    present.write(name, point);
     continuedAtMs = timestampMs;
+    continuedAtMonotonicMs = nowMs;
     return new Result(name, point, sum(PartitionCopy::copiedBytes));
+  }
+
+  /** Only the wall clock counts the time for which the machine was suspended. */
+  private static void requireSteadyClock(long wallClockMs, long monotonicMs) {
+    if (wallClockMs > Cleanup.MIN_KEEP_MS / 2) {
+      throw new BackupException(
+          Kind.UNFINISHED,
+          "The clock has jumped, or the round stood still for so long that another run may have deleted its packs. Run it again.");
+    }
+    if (wallClockMs < monotonicMs - MAX_CLOCK_STEP_BACK_MS) {
+      throw new BackupException(
+          Kind.UNFINISHED, "The clock was set back during the round. Run it again.");
+    }
   }
 
   private String groupsProblem() {

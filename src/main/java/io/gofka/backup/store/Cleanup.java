@@ -5,8 +5,8 @@ import io.gofka.backup.BackupException.Kind;
 import io.gofka.backup.format.PackName;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.format.SavedTopic;
+import io.gofka.common.Clock;
 import io.gofka.platform.bucket.Bucket;
-import io.gofka.platform.disk.Disk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,20 +43,19 @@ public final class Cleanup {
    * Keeps what is needed to restore any time within {@code keepMs}. It reads all remaining points,
    * so it waits until a point is overdue by a quarter of that time, or by a day.
    *
-   * @param ownTimestampMs counts only as far as the storage's clock agrees
    * @throws BackupException before anything is deleted, if a remaining point can't be read
    */
-  public Deleted expire(long keepMs, long ownTimestampMs) {
+  public Deleted expire(long keepMs, Clock clock) {
     var backup = new Backup(storage);
-    if (backup.names().isEmpty()) {
-      return new Deleted(0, 0);
-    }
-    long timestampMs = Math.min(ownTimestampMs, backup.newestStoredAtMs());
     long slackMs = Math.min(keepMs / 4, MIN_PACK_AGE_MS);
-    if (backup.lastComplete(timestampMs - keepMs - slackMs).map(backup.names()::lower).isEmpty()) {
+    if (backup.names().isEmpty()
+        || backup
+            .lastCompleteOlderThan(keepMs + Math.min(slackMs, Long.MAX_VALUE - keepMs))
+            .map(backup.names()::lower)
+            .isEmpty()) {
       return new Deleted(0, 0);
     }
-    PointName oldest = backup.lastComplete(timestampMs - keepMs).orElseThrow();
+    PointName oldest = backup.lastCompleteOlderThan(keepMs).orElseThrow();
     Map<ChainKey, Long> firstNeeded = new HashMap<>();
     for (PointName name : backup.names().tailSet(oldest, true)) {
       for (SavedTopic topic : backup.read(name).topics()) {
@@ -82,7 +81,7 @@ public final class Cleanup {
                                 < firstNeeded.getOrDefault(
                                     new ChainKey(folder, pack.chain()), Long.MAX_VALUE))
                     .isPresent();
-        if (isUnneeded && object.modifiedTimestampMs() < timestampMs - MIN_PACK_AGE_MS) {
+        if (isUnneeded && !isRecent(object, backup, clock)) {
           storage.delete(object.key());
           bytes += object.sizeBytes();
         }
@@ -91,10 +90,23 @@ public final class Cleanup {
     return new Deleted(expired.size(), bytes);
   }
 
+  /**
+   * Whether a running round may have written the object. After a jump forward, such an object looks
+   * old, but is younger than the oldest point. After a jump back, old objects are dated in the
+   * future, and must not stay until then.
+   */
+  private static boolean isRecent(Bucket.Entry object, Backup backup, Clock clock) {
+    long storedAtMs = object.modifiedTimestampMs();
+    long newestMs = backup.storedAtMs(backup.names().last());
+    long fromMs = Math.min(newestMs - MIN_PACK_AGE_MS, backup.storedAtMs(backup.names().first()));
+    return (storedAtMs >= fromMs && storedAtMs <= newestMs + MIN_PACK_AGE_MS)
+        || Math.abs(clock.timestampMs() - storedAtMs) <= MIN_PACK_AGE_MS;
+  }
+
   private static boolean isHalfWritten(String key) {
-    String whole = key.substring(0, Math.max(0, key.length() - Disk.TEMPORARY.length()));
-    return key.endsWith(Disk.TEMPORARY)
-        && (PackName.of(whole).isPresent() || PointName.of(whole).isPresent());
+    return FileStorage.finalKeyOf(key)
+        .filter(whole -> PackName.of(whole).isPresent() || PointName.of(whole).isPresent())
+        .isPresent();
   }
 
   /**
@@ -117,6 +129,14 @@ public final class Cleanup {
     var backup = new Backup(storage);
     Erasure erasure = erasure(backup, topic);
     erasure.points.forEach(name -> backup.write(name, backup.read(name).without(topic)));
+    // A command that forgets another topic may have written back a point that has this topic.
+    var present = new Backup(storage);
+    if (present.names().stream().anyMatch(name -> present.read(name).topic(topic).isPresent())) {
+      throw new BackupException(
+          Kind.UNFINISHED,
+          "Another command has written a point with topic '%s' meanwhile. Run this command again."
+              .formatted(topic));
+    }
     erasure.packs.forEach(object -> storage.delete(object.key()));
   }
 
@@ -138,7 +158,7 @@ public final class Cleanup {
     }
     List<Bucket.Entry> packs = storage.objects(PackName.folderOf(topic));
     for (Bucket.Entry object : packs) {
-      if (object.modifiedTimestampMs() > backup.newestStoredAtMs()
+      if (object.modifiedTimestampMs() > backup.storedAtMs(backup.names().last())
           && PackName.of(object.key()).filter(pack -> chains.contains(pack.chain())).isEmpty()) {
         throw new BackupException(
             Kind.REFUSED,

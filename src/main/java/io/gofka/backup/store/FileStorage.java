@@ -14,49 +14,90 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A backup in a folder. It uses streams, because a channel would keep a direct buffer of a pack's
  * size for each thread.
  */
 public final class FileStorage implements Storage {
+  private static final Pattern HALF_WRITTEN =
+      Pattern.compile("(.+)\\.[0-9a-f-]{36}" + Pattern.quote(Disk.TEMPORARY));
+
   private final Path root;
-  private final Disk disk;
+  private final FolderSync folderSync;
+
+  /** The folders whose names this command has made durable. */
+  private final Set<Path> durable = new HashSet<>();
+
+  /** Makes the names in a folder durable. */
+  interface FolderSync {
+    void sync(Path folder) throws IOException;
+  }
 
   public FileStorage(Path root) {
-    this.root = root;
-    this.disk = new FileDisk(root);
+    this(root, folder -> new FileDisk(folder).syncFolder(Disk.ROOT));
+  }
+
+  FileStorage(Path root, FolderSync folderSync) {
+    this.root = root.toAbsolutePath();
+    this.folderSync = folderSync;
+  }
+
+  /** The key that a half-written file was to get; empty for another file. */
+  static Optional<String> finalKeyOf(String key) {
+    return Optional.of(HALF_WRITTEN.matcher(key)).filter(Matcher::matches).map(it -> it.group(1));
   }
 
   @Override
   public void put(String key, byte[] bytes) {
-    String folder = key.substring(0, key.lastIndexOf('/'));
-    Path part = root.resolve(key + Disk.TEMPORARY);
+    Path file = root.resolve(key);
+    // Two commands that forget topics write the same points.
+    Path part = root.resolve(key + "." + UUID.randomUUID() + Disk.TEMPORARY);
     try {
-      createDurably(folder);
+      createDurably(file.getParent());
       try (var out = new FileOutputStream(part.toFile())) {
         out.write(bytes);
         out.getFD().sync();
       }
-      Files.move(part, root.resolve(key), StandardCopyOption.ATOMIC_MOVE);
-      disk.syncFolder(folder);
+      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      folderSync.sync(file.getParent());
     } catch (IOException failure) {
       var unused = part.toFile().delete(); // It may fill the disk.
       throw failed("written", key, failure);
     }
   }
 
-  /** One thread at a time, so that none writes into a folder whose name isn't durable yet. */
-  private synchronized void createDurably(String folder) throws IOException {
-    if (!disk.isFolder(folder)) {
-      disk.create();
-      Files.createDirectories(root.resolve(folder));
-      disk.syncFolder(folder.substring(0, Math.max(0, folder.lastIndexOf('/'))));
-      disk.syncFolder(Disk.ROOT);
+  /**
+   * An existing folder is synced, too: the command that created it may have been killed. One thread
+   * at a time, so that none writes into a folder whose name isn't durable yet.
+   */
+  private synchronized void createDurably(Path folder) throws IOException {
+    Path parent = folder.getParent();
+    if (parent == null || (durable.contains(folder) && Files.isDirectory(folder))) {
+      return;
     }
+    createDurably(parent);
+    boolean isNew = !Files.isDirectory(folder);
+    if (isNew) {
+      Files.createDirectories(folder);
+    }
+    try {
+      folderSync.sync(parent);
+    } catch (IOException failure) {
+      // A folder above the backup may be unreadable, or on a file system without syncs.
+      if (isNew || parent.startsWith(root)) {
+        throw failure;
+      }
+    }
+    durable.add(folder);
   }
 
   @Override
@@ -126,7 +167,10 @@ public final class FileStorage implements Storage {
   @Override
   public void delete(String key) {
     try {
-      Files.deleteIfExists(root.resolve(key));
+      Path file = root.resolve(key);
+      if (Files.deleteIfExists(file)) {
+        folderSync.sync(file.getParent());
+      }
     } catch (IOException failure) {
       throw failed("deleted", key, failure);
     }

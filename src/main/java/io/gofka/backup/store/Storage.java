@@ -29,7 +29,7 @@ public interface Storage extends AutoCloseable {
 
   List<String> folders(String folder);
 
-  /** Also succeeds if the object is missing. */
+  /** Deletes the object durably. Also succeeds if the object is missing. */
   void delete(String key);
 
   @Override

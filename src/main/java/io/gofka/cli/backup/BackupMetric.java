@@ -13,45 +13,73 @@ import java.nio.file.StandardCopyOption;
 /**
  * Tells Prometheus when the last complete round began. A job that has ended can't be scraped, and a
  * dead job must still raise the alert. So the metric is a time, and goes to something that keeps
- * it.
+ * it. A second metric says that the backup exists, for the alert before the first complete round.
+ *
+ * @param destination a file for the node exporter's textfile collector, or a Pushgateway's URL
+ * @param location of the backup
  */
-final class BackupMetric {
-  private static final String NAME = "gofka_backup_complete_timestamp_seconds";
+record BackupMetric(String destination, String location) {
+  private static final String INFO = "gofka_backup_info";
+  private static final String COMPLETE = "gofka_backup_complete_timestamp_seconds";
   private static final int TIMEOUT_MS = 10_000;
 
-  private BackupMetric() {}
-
-  /**
-   * @param destination a file for the node exporter's textfile collector, or a Pushgateway's URL
-   */
-  static void publish(String destination, Point complete) throws IOException {
-    byte[] text =
-        "# HELP %s When the last complete round of the backup began.\n# TYPE %s gauge\n%s{cluster_id=\"%s\"} %s\n"
-            .formatted(
-                NAME,
-                NAME,
-                NAME,
-                complete.clusterId().replaceAll("[\\\\\"\n]", "_"),
-                complete.beganMs() / 1_000)
-            .getBytes(UTF_8);
-    if (destination.matches("https?://.*")) {
-      push(URI.create(destination), text);
-    } else {
-      Path part = Files.write(Path.of(destination + ".part"), text);
-      Files.move(part, Path.of(destination), StandardCopyOption.ATOMIC_MOVE);
+  /** Says that the backup exists, and leaves the time of an earlier round as it is. */
+  void announce() throws IOException {
+    if (isUrl()) {
+      push("POST", info()); // Unlike PUT, it replaces only the metrics that it names.
+    } else if (!Files.isRegularFile(Path.of(destination))
+        || Files.size(Path.of(destination)) == 0) {
+      write(info());
     }
   }
 
-  private static void push(URI gateway, byte[] text) throws IOException {
-    var http = (HttpURLConnection) gateway.toURL().openConnection();
+  void publish(Point complete) throws IOException {
+    String text =
+        info()
+            + gauge(
+                COMPLETE,
+                "When the last complete round of the backup began.",
+                label("cluster_id", complete.clusterId()) + "," + label("location", location),
+                complete.beganMs() / 1_000);
+    if (isUrl()) {
+      push("PUT", text);
+    } else {
+      write(text);
+    }
+  }
+
+  private boolean isUrl() {
+    return destination.matches("https?://.*");
+  }
+
+  private String info() {
+    return gauge(INFO, "1 for a backup that was started.", label("location", location), 1);
+  }
+
+  private static String gauge(String name, String help, String labels, long value) {
+    return "# HELP %s %s\n# TYPE %s gauge\n%s{%s} %s\n"
+        .formatted(name, help, name, name, labels, value);
+  }
+
+  private static String label(String name, String value) {
+    return name + "=\"" + value.replaceAll("[\\\\\"\n]", "_") + "\"";
+  }
+
+  private void write(String text) throws IOException {
+    Path part = Files.writeString(Path.of(destination + ".part"), text);
+    Files.move(part, Path.of(destination), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void push(String method, String text) throws IOException {
+    var http = (HttpURLConnection) URI.create(destination).toURL().openConnection();
     try {
       http.setConnectTimeout(TIMEOUT_MS);
       http.setReadTimeout(TIMEOUT_MS);
-      http.setRequestMethod("PUT");
+      http.setRequestMethod(method);
       http.setRequestProperty("Content-Type", "text/plain; version=0.0.4");
       http.setDoOutput(true);
       try (var body = http.getOutputStream()) {
-        body.write(text);
+        body.write(text.getBytes(UTF_8));
       }
       if (http.getResponseCode() / 100 != 2) {
         throw new IOException("the Pushgateway answers with status " + http.getResponseCode());

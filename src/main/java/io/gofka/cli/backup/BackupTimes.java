@@ -55,8 +55,10 @@ final class BackupTimes {
     return Times.text(Instant.ofEpochMilli(point.timestampMs()), ZoneId.systemDefault());
   }
 
+  /** Negative for a time in the future. */
   static String age(long timestampMs) {
-    return Ages.text(Duration.ofMillis(Clock.SYSTEM.timestampMs() - timestampMs));
+    Duration age = Duration.ofMillis(Clock.SYSTEM.timestampMs() - timestampMs);
+    return (age.isNegative() ? "-" : "") + Ages.text(age.abs());
   }
 
   static JsonObject json(PointName point) {

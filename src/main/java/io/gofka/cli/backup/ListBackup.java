@@ -13,7 +13,10 @@ import io.gofka.common.Counts;
 import io.gofka.common.Uuids;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,7 +48,7 @@ final class ListBackup implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long atMs = BackupTimes.at(output, at).orElse(Long.MAX_VALUE);
+    OptionalLong atMs = BackupTimes.at(output, at);
     return location.read(
         output,
         backup -> at == null && !clusterFile ? printPoints(backup) : printPoint(backup, atMs));
@@ -70,7 +73,7 @@ final class ListBackup implements Callable<Integer> {
     return 0;
   }
 
-  private int printPoint(Backup backup, long atMs) {
+  private int printPoint(Backup backup, OptionalLong atMs) {
     PointName name =
         backup.until(atMs).stream()
             .findFirst()
@@ -79,7 +82,10 @@ final class ListBackup implements Callable<Integer> {
                     new BackupException(
                         Kind.BACKUP_NOT_FOUND,
                         "The oldest point is of "
-                            + BackupTimes.time(backup.names().first())
+                            + BackupTimes.time(
+                                Collections.min(
+                                    backup.names(),
+                                    Comparator.comparingLong(PointName::timestampMs)))
                             + "."));
     Point point = backup.read(name);
     if (clusterFile) {

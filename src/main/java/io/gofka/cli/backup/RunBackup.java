@@ -98,6 +98,7 @@ final class RunBackup implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    announce();
     OptionalLong keepMs =
         keep == null
             ? OptionalLong.empty()
@@ -114,6 +115,18 @@ final class RunBackup implements Callable<Integer> {
     return location.use(
         connection,
         storage -> every == null ? round(storage, keepMs) : repeat(storage, keepMs, everyMs));
+  }
+
+  /** Comes before all that may fail, so that a backup that never works raises the alert. */
+  private void announce() {
+    if (metrics != null) {
+      try {
+        new BackupMetric(metrics, location.toString()).announce();
+      } catch (IOException | IllegalArgumentException failure) {
+        connection.warn(
+            "The metric of the backup's start can't be written: " + failure.getMessage());
+      }
+    }
   }
 
   static void checkPattern(ClientConnection connection, String option, String text) {
@@ -138,6 +151,7 @@ final class RunBackup implements Callable<Integer> {
           return exitCode;
         }
         Thread.sleep(Math.max(0, nextMs - Clock.SYSTEM.nowMs()));
+        announce(); // A Pushgateway may have been restarted.
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -190,14 +204,14 @@ final class RunBackup implements Callable<Integer> {
     }
     if (metrics != null && result.name().isComplete()) {
       try {
-        BackupMetric.publish(metrics, result.point());
+        new BackupMetric(metrics, location.toString()).publish(result.point());
       } catch (IOException | IllegalArgumentException failure) {
         warnings.add("The metric can't be written: " + failure.getMessage());
       }
     }
     var deleted = new Cleanup.Deleted(0, 0);
     try {
-      deleted = new Cleanup(storage).expire(result.point().keepMs(), Clock.SYSTEM.timestampMs());
+      deleted = new Cleanup(storage).expire(result.point().keepMs(), Clock.SYSTEM);
     } catch (BackupException failure) {
       warnings.add("Old points can't be deleted. " + failure.getMessage());
     }

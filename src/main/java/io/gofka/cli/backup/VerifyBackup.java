@@ -14,6 +14,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -48,16 +49,17 @@ final class VerifyBackup implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long atMs = BackupTimes.at(output, at).orElse(Long.MAX_VALUE);
+    OptionalLong atMs = BackupTimes.at(output, at);
     long maxAgeMs =
         maxAge == null ? Long.MAX_VALUE : BackupTimes.durationMs(output, "--max-age", maxAge);
     return location.read(output, backup -> verify(backup, atMs, maxAgeMs));
   }
 
-  private int verify(Backup backup, long atMs, long maxAgeMs) {
+  private int verify(Backup backup, OptionalLong atMs, long maxAgeMs) {
     PointName name =
-        backup
-            .lastComplete(atMs)
+        backup.until(atMs).stream()
+            .filter(PointName::isComplete)
+            .findFirst()
             .orElseThrow(
                 () ->
                     new BackupException(
@@ -74,6 +76,10 @@ final class VerifyBackup implements Callable<Integer> {
     }
     if (ageMs > maxAgeMs) {
       problems.add("It is too old: --max-age is " + maxAge + ".");
+    }
+    if (maxAge != null && name.isInTheFutureAt(Clock.SYSTEM.timestampMs())) {
+      problems.add(
+          "It is dated in the future, so its age is unknown. Correct the clock, and run a round.");
     }
     String headline =
         "The point of %s is %s old and %s: %s, %s."

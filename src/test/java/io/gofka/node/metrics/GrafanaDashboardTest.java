@@ -25,10 +25,12 @@ class GrafanaDashboardTest {
   /** Comments and annotations may name metrics that no rule uses. */
   private static final Pattern PROSE = Pattern.compile("(?m)^ *(#|summary:|description:).*$");
 
-  /** The dashboard shows a job's nodes, and no node has the metric of backups. */
+  /** The dashboard shows a job's nodes, and no node has the metrics of backups. */
   @Test
   void everyMetricOfAnAlertHasAPanel() throws IOException {
-    assertEquals(Set.of("gofka_backup_complete_timestamp_seconds"), without(ofRules(), ofPanels()));
+    assertEquals(
+        Set.of("gofka_backup_complete_timestamp_seconds", "gofka_backup_info"),
+        without(ofRules(), ofPanels()));
   }
 
   @Test

@@ -80,6 +80,7 @@ class OnlineBackupIT {
       Path metric = folder.resolve("backup.prom");
       assertTrue(backup(0, "run", address, "--metrics=" + metric).contains("copied 0 B"));
       assertTrue(Files.readString(metric).contains("\ngofka_backup_complete_timestamp_seconds{"));
+      assertTrue(Files.readString(metric).contains("\ngofka_backup_info{"));
       assertTrue(backup(0, "verify", "--max-age=1h").contains("intact"));
       assertTrue(backup(1, "verify", "--max-age=1ms").contains("too old"));
       List<Object> expected = content(cluster);

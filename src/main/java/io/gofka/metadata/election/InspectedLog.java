@@ -69,6 +69,19 @@ public record InspectedLog(
     return commonEndOffset(other) == endOffset;
   }
 
+  /** The log without the records of its last leader epoch; it must have records. */
+  InspectedLog withoutLastEpoch() {
+    int last = epochs.size() - 1;
+    long end = epochs.get(last).offset();
+    return new InspectedLog(
+        partition,
+        createdMs,
+        startOffset,
+        end,
+        Math.min(highWatermark, end),
+        epochs.subList(0, last));
+  }
+
   /** -1 if the log has no record of the epoch. */
   private long endOf(int epoch) {
     for (int i = 0; i < epochs.size(); i++) {

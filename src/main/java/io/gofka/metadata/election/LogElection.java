@@ -16,7 +16,8 @@ import java.util.function.IntPredicate;
  *
  * <p><b>Who wins.</b> A replica is <em>listed</em> if it {@linkplain PartitionImage#hadAllRecords
  * had all committed records}. The best listed log is chosen by its last record's epoch, then by its
- * end. Another log wins only if it continues that log. Having led last proves nothing.
+ * end. Another log wins only if it continues that log. Having led last proves nothing. No CRC
+ * protects a batch's epoch, so a last epoch that contradicts committed records doesn't count.
  *
  * <p><b>When.</b> A silent or unreadable replica never counts as empty. After the running replicas
  * have reported, one of these conditions must hold:
@@ -90,6 +91,33 @@ public final class LogElection {
             candidates.put(id, report.log());
           }
         });
+    List<InspectedLog> listed = listedLogs();
+    candidates.replaceAll(
+        (id, log) ->
+            listed.stream().anyMatch(other -> hasFlippedLastEpoch(log, other))
+                ? log.withoutLastEpoch()
+                : log);
+  }
+
+  private List<InspectedLog> listedLogs() {
+    return candidates.keySet().stream().filter(state::hadAllRecords).map(candidates::get).toList();
+  }
+
+  /**
+   * Whether a longer log has committed the offsets of the log's last epoch in an earlier epoch, one
+   * bit away. Only an unclean election or a recovery lets a later leader write at committed
+   * offsets.
+   */
+  private boolean hasFlippedLastEpoch(InspectedLog log, InspectedLog longer) {
+    int epoch = log.lastEpoch();
+    int committed = longer.epochAt(log.endOffset() - 1);
+    return Math.max(0, state.uncleanLeaderEpoch()) <= committed
+        && longer.lastEpoch() < epoch
+        && epoch - committed < PartitionImage.RECOVERY_EPOCH_GAP
+        && Integer.bitCount(epoch ^ committed) == 1
+        && log.endOffset() < longer.endOffset()
+        && log.endOffset() <= longer.highWatermark()
+        && log.withoutLastEpoch().isPrefixOf(longer);
   }
 
   /**
@@ -173,9 +201,7 @@ public final class LogElection {
   /** The best listed log with the logs that continue it; all logs if none is listed. */
   private SortedMap<Integer, InspectedLog> continuations() {
     SortedMap<Integer, InspectedLog> logs = new TreeMap<>(candidates);
-    List<InspectedLog> listed =
-        candidates.keySet().stream().filter(state::hadAllRecords).map(candidates::get).toList();
-    listed.stream()
+    listedLogs().stream()
         .max(
             Comparator.comparingInt(InspectedLog::lastEpoch)
                 .thenComparingLong(InspectedLog::endOffset))

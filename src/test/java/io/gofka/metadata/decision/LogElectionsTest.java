@@ -292,6 +292,45 @@ class LogElectionsTest {
     assertWaits(WaitReason.DIVERGED, 1);
   }
 
+  /** A bit of the last batch's epoch has flipped on broker 1, which has lost the later records. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 2})
+  void flippedLastEpochDoesNotBeatCommittedRecords(long ownHighWatermark) {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    report(1, log(5, 7).highWatermark(ownHighWatermark));
+    report(2, log(5, 5, 5).highWatermark(2));
+    report(3, log(5, 5, 5, 5));
+    assertLeads(3);
+  }
+
+  @Test
+  void laterEpochBeatsRecordsThatWereNotCommitted() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    report(1, log(5, 7).highWatermark(2));
+    report(2, log(5, 5, 5).highWatermark(1));
+    report(3, log(5));
+    assertLeads(1);
+  }
+
+  @Test
+  void epochOfAnUncleanElectionBeatsTheCommittedRecordsThatWereGivenUp() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    List.of(1, 2, 3).forEach(id -> report(id, log(0)));
+    int epoch = state().leaderEpoch();
+    int earlier = epoch - Integer.lowestOneBit(epoch);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    report(1, log(earlier, epoch).highWatermark(2));
+    report(2, log(earlier, earlier, earlier).highWatermark(3));
+    report(3, log(earlier));
+    assertLeads(1);
+  }
+
   @Test
   void longerLogBeatsASnapshotThatLooksIntact() {
     cluster(2);

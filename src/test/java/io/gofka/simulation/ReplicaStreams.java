@@ -313,7 +313,8 @@ final class ReplicaStreams {
           pushed.endOffset(),
           pushed.highWatermark(),
           pushed.logStartOffset(),
-          Unpooled.copiedBuffer(pushed.records()));
+          Unpooled.copiedBuffer(pushed.records()),
+          pushed.areGapsGivenUp());
     }
     return message;
   }

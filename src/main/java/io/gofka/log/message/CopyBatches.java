@@ -121,12 +121,14 @@ public record CopyBatches(
       long cleanOffset,
       long expiredEndOffset,
       long replacingEndOffset,
+      long givenUpEndOffset,
       boolean isDamaged,
       long segmentsHash) {
-    public static final Source UNCOMPACTED = new Source(0, 0, 0, false, 0);
+    public static final Source UNCOMPACTED = new Source(0, 0, 0, 0, false, 0);
 
     public Source withDamage(boolean now) {
-      return new Source(cleanOffset, expiredEndOffset, replacingEndOffset, now, segmentsHash);
+      return new Source(
+          cleanOffset, expiredEndOffset, replacingEndOffset, givenUpEndOffset, now, segmentsHash);
     }
 
     /** See {@link Copy#provenEndOffset}. */

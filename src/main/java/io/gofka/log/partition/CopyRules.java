@@ -93,11 +93,13 @@ public final class CopyRules {
   /** The repair has removed own records, from this offset on, that the copy lacks. */
   public void onRemoved(long startOffset, Copy copy) {
     long replacingEnd = copy.source().replacingEndOffset();
+    long givenUpEnd = copy.source().givenUpEndOffset();
     taken =
         taken.and(
             new Removals(
                 expiredEndOffset(startOffset, copy),
-                replacingEnd > startOffset ? replacingEnd : 0));
+                replacingEnd > startOffset ? replacingEnd : 0,
+                givenUpEnd > startOffset ? givenUpEnd : 0));
   }
 
   /** Below it, the repaired log has each key at most once. */

@@ -99,10 +99,14 @@ public final class LogCompaction {
    * See {@link PartitionLog#mustAnnounceGaps}. The batches don't show what the leader has removed
    * from them, or because of which records; but it compacts only what is committed.
    *
+   * @param areGivenUp whether the leader has said that compaction has removed nothing
    * @param beforeStoring called when the checkpoint is about to be stored
    */
   boolean announceGaps(
-      List<RecordBatch> batches, long leaderHighWatermark, Runnable beforeStoring) {
+      List<RecordBatch> batches,
+      long leaderHighWatermark,
+      boolean areGivenUp,
+      Runnable beforeStoring) {
     long offset = log.logEndOffset();
     long missingEnd = 0;
     for (RecordBatch batch : batches) {
@@ -117,7 +121,9 @@ public final class LogCompaction {
       return false;
     }
     long committed = Math.max(missingEnd, leaderHighWatermark);
-    CleanerCheckpoint next = covering(offset, new Removals(committed, committed));
+    Removals removals =
+        areGivenUp ? new Removals(0, 0, missingEnd) : new Removals(committed, committed);
+    CleanerCheckpoint next = covering(offset, removals);
     if (next.equals(checkpoint)) {
       return false;
     }

@@ -365,7 +365,12 @@ public final class PartitionLog {
    * @param leaderHighWatermark when the leader read the batches
    */
   public boolean mustAnnounceGaps(List<RecordBatch> batches, long leaderHighWatermark) {
-    return compaction.announceGaps(batches, leaderHighWatermark, appender::makeOnDisk);
+    return compaction.announceGaps(batches, leaderHighWatermark, false, appender::makeOnDisk);
+  }
+
+  /** The same for batches from a leader whose removals {@link Removals#areOnlyGivenUp}. */
+  public boolean mustAnnounceGivenUpGaps(List<RecordBatch> batches) {
+    return compaction.announceGaps(batches, 0, true, appender::makeOnDisk);
   }
 
   /**

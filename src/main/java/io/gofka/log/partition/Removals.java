@@ -10,29 +10,43 @@ import java.util.Optional;
 
 /**
  * {@code cleaner-removals}: what a log may lack because of compaction, its own or that of the
- * leaders from which it was copied. Durable before the first such record is missing.
+ * leaders from which it was copied, or because an operator has given records up. Durable before the
+ * first such record is missing.
  *
- * <p>The file has both offsets and the {@link CleanerCheckpoint#gapsEndOffset} that was stored with
- * them, 8 bytes each, with a stamp. The third number reveals a compaction by a release that doesn't
- * write this file.
+ * <p>The file has the first two offsets and the {@link CleanerCheckpoint#gapsEndOffset} that was
+ * stored with them, 8 bytes each, with a stamp. The third number reveals a compaction by a release
+ * that doesn't write this file. The last offset follows as a fourth number, unless it is 0.
  *
  * @param expiredEndOffset tombstones and transaction markers below it may be missing. A replica
  *     that ends below it may never learn from this log that a key was deleted, or how a transaction
  *     ended.
  * @param replacingEndOffset records may be missing because of later records or transaction markers
  *     below this offset. A log that ends below it may lack the last value of a key.
+ * @param givenUpEndOffset records below it may be missing because an operator has given them up.
+ *     Where compaction has removed records too, such gaps count as compaction instead.
  */
-public record Removals(long expiredEndOffset, long replacingEndOffset) {
+public record Removals(long expiredEndOffset, long replacingEndOffset, long givenUpEndOffset) {
   static final Removals NONE = new Removals(0, 0);
 
   private static final int BYTES = 3 * Long.BYTES;
   private static final int MAX_FILE_BYTES = 256;
 
+  /** The removals of compaction. */
+  Removals(long expiredEndOffset, long replacingEndOffset) {
+    this(expiredEndOffset, replacingEndOffset, 0);
+  }
+
+  /** Whether the log has gaps, but none because of compaction. */
+  public boolean areOnlyGivenUp() {
+    return givenUpEndOffset > 0 && expiredEndOffset == 0 && replacingEndOffset == 0;
+  }
+
   /** The removals of both. */
   Removals and(Removals other) {
     return new Removals(
         Math.max(expiredEndOffset, other.expiredEndOffset),
-        Math.max(replacingEndOffset, other.replacingEndOffset));
+        Math.max(replacingEndOffset, other.replacingEndOffset),
+        Math.max(givenUpEndOffset, other.givenUpEndOffset));
   }
 
   /** What has to be assumed without the file: any gap may have been a tombstone. */
@@ -47,22 +61,26 @@ public record Removals(long expiredEndOffset, long replacingEndOffset) {
     Optional<ByteBuffer> content =
         disk.readStart(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS), MAX_FILE_BYTES)
             .flatMap(file -> Stamp.fromBinary(partition, LogFiles.CLEANER_REMOVALS, file))
-            .filter(bytes -> bytes.length == BYTES)
+            .filter(bytes -> bytes.length == BYTES || bytes.length == BYTES + Long.BYTES)
             .map(ByteBuffer::wrap);
     Removals assumed = assumed(cleanOffset, gapsEndOffset);
     if (content.isEmpty()) {
       return assumed;
     }
     ByteBuffer in = content.get();
-    Removals stored = new Removals(in.getLong(), in.getLong());
+    long givenUpEnd = in.limit() > BYTES ? in.getLong(BYTES) : 0;
+    Removals stored = new Removals(in.getLong(), in.getLong(), givenUpEnd);
     return in.getLong() == gapsEndOffset ? stored : stored.and(assumed);
   }
 
   /** Writes the file durably; for a worker. */
   void write(Disk disk, String folder, TopicIdPartition partition, long gapsEndOffset)
       throws IOException {
-    ByteBuffer out = ByteBuffer.allocate(BYTES);
+    ByteBuffer out = ByteBuffer.allocate(givenUpEndOffset > 0 ? BYTES + Long.BYTES : BYTES);
     out.putLong(expiredEndOffset).putLong(replacingEndOffset).putLong(gapsEndOffset);
+    if (out.hasRemaining()) {
+      out.putLong(givenUpEndOffset);
+    }
     disk.replace(
         LogFiles.in(folder, LogFiles.CLEANER_REMOVALS),
         Stamp.binary(partition, LogFiles.CLEANER_REMOVALS, out.array()));

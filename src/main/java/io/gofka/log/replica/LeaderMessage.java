@@ -20,6 +20,7 @@ public sealed interface LeaderMessage extends ReplicaMessage {
    * @param highWatermark of the leader
    * @param logStartOffset of the leader's log
    * @param records from reader index to writer index, not empty
+   * @param areGapsGivenUp whether the leader's log lacks only records that an operator has given up
    */
   record Pushed(
       UUID topicId,
@@ -30,7 +31,8 @@ public sealed interface LeaderMessage extends ReplicaMessage {
       long endOffset,
       long highWatermark,
       long logStartOffset,
-      ByteBuf records)
+      ByteBuf records,
+      boolean areGapsGivenUp)
       implements LeaderMessage {}
 
   /**

@@ -1,5 +1,6 @@
 package io.gofka.log.segment;
 
+import io.gofka.protocol.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**
@@ -17,6 +18,15 @@ public record AbortedTransaction(
     long producerId, long firstOffset, long lastOffset, long lastStableOffset) {
   /** The size of its stored form. */
   public static final int BYTES = 4 * Long.BYTES;
+
+  /** False for the marker. */
+  public boolean contains(RecordBatch batch) {
+    return batch.isTransactional()
+        && !batch.isControl()
+        && producerId == batch.producerId()
+        && firstOffset <= batch.lastOffset()
+        && batch.lastOffset() < lastOffset;
+  }
 
   public static AbortedTransaction read(ByteBuffer in) {
     return new AbortedTransaction(in.getLong(), in.getLong(), in.getLong(), in.getLong());

@@ -28,7 +28,7 @@ public final class ReplicaMessages {
   }
 
   public static Pushed pushed(int partition, long fromOffset, long endOffset, ByteBuf records) {
-    return new Pushed(TOPIC, partition, 3, 1, fromOffset, endOffset, fromOffset, 0, records);
+    return new Pushed(TOPIC, partition, 3, 1, fromOffset, endOffset, fromOffset, 0, records, false);
   }
 
   /** Something of the form of record batches, in pooled direct memory. */

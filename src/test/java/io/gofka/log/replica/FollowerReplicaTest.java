@@ -273,7 +273,7 @@ class FollowerReplicaTest {
     begin();
     assertEquals(List.of(), follower.onLeader(push(100, 0, 5), 0));
     assertEquals(List.of(), follower.onLeader(push(102, 0, 5), 0));
-    Pushed old = new Pushed(TOPIC, 3, EPOCH - 1, 101, 0, 5, 0, 0, SOME);
+    Pushed old = new Pushed(TOPIC, 3, EPOCH - 1, 101, 0, 5, 0, 0, SOME, false);
     assertEquals(List.of(), follower.onLeader(old, 0));
   }
 
@@ -392,6 +392,6 @@ class FollowerReplicaTest {
   }
 
   private static Pushed push(long session, long fromOffset, long endOffset) {
-    return new Pushed(TOPIC, 3, EPOCH, session, fromOffset, endOffset, 0, 0, SOME);
+    return new Pushed(TOPIC, 3, EPOCH, session, fromOffset, endOffset, 0, 0, SOME, false);
   }
 }

@@ -508,7 +508,8 @@ public final class ReplicatedShards {
                         pushed.endOffset(),
                         pushed.highWatermark(),
                         pushed.logStartOffset(),
-                        Unpooled.copiedBuffer(pushed.records()))
+                        Unpooled.copiedBuffer(pushed.records()),
+                        pushed.areGapsGivenUp())
                     : message)
         .toList();
   }

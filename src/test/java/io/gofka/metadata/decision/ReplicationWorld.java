@@ -322,7 +322,8 @@ public final class ReplicationWorld implements WorldNetwork.Ends {
                     end,
                     broker.log.highWatermark(),
                     0,
-                    RECORDS);
+                    RECORDS,
+                    false);
             stream.messages.add(new Push(pushed, List.copyOf(broker.log.from(feed.nextOffset))));
             feed.nextOffset = end;
           }

@@ -47,6 +47,7 @@ public final class CopyForms
         .setCleanOffset(copy.source().cleanOffset())
         .setExpiredEndOffset(copy.source().expiredEndOffset())
         .setReplacingEndOffset(copy.source().replacingEndOffset())
+        .setGivenUpEndOffset(copy.source().givenUpEndOffset())
         .setDamaged(copy.source().isDamaged())
         .setSegmentsHash(copy.source().segmentsHash())
         .build();
@@ -71,6 +72,7 @@ public final class CopyForms
             reply.getCleanOffset(),
             reply.getExpiredEndOffset(),
             reply.getReplacingEndOffset(),
+            reply.getGivenUpEndOffset(),
             reply.getDamaged(),
             reply.getSegmentsHash()));
   }

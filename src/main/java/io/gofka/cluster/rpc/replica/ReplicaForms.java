@@ -21,6 +21,9 @@ import io.netty.buffer.Unpooled;
  * offsets are checked.
  */
 final class ReplicaForms {
+  /** In a push's field {@code epoch}. */
+  private static final int GAPS_ARE_GIVEN_UP = 1;
+
   private ReplicaForms() {}
 
   static ReplicaEntry entry(FollowerMessage message) {
@@ -49,7 +52,7 @@ final class ReplicaForms {
           Kind.PUSHED,
           message,
           pushed.highWatermark(),
-          0,
+          pushed.areGapsGivenUp() ? GAPS_ARE_GIVEN_UP : 0,
           pushed.logStartOffset(),
           ErrorCode.NONE,
           pushed.fromOffset(),
@@ -162,7 +165,8 @@ final class ReplicaForms {
             entry.endOffset(),
             entry.offset(),
             entry.logStartOffset(),
-            entry.records());
+            entry.records(),
+            entry.epoch() == GAPS_ARE_GIVEN_UP);
       }
       case WATERMARK -> {
         require(entry, entry.offset() >= 0 && entry.logStartOffset() >= 0);

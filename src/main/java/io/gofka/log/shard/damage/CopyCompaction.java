@@ -54,7 +54,8 @@ final class CopyCompaction {
 
   /**
    * Whether the topic's settings let compaction remove records of the copy. A log's removals don't
-   * prove that: a log that was copied across a gap counts as compacted up to the high watermark.
+   * prove that: a log that was copied across a compacted log's gap counts as compacted up to the
+   * high watermark.
    *
    * @param timestampMs wall clock
    */
@@ -116,6 +117,7 @@ final class CopyCompaction {
             cleanOffset,
             other.expiredEndOffset(),
             Math.max(other.replacingEndOffset(), endOffset),
+            other.givenUpEndOffset(),
             other.isDamaged(),
             other.segmentsHash());
     int leaderEpoch = log.epochAt(source.provenEndOffset(copy.endOffset()) - 1);

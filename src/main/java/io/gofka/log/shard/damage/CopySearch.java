@@ -144,8 +144,8 @@ final class CopySearch implements CopyCompaction.Steps {
   }
 
   private boolean mayDiffer(Copy copy) {
-    // The bucket doesn't tell how its records were compacted.
-    boolean isUnknown = source.isBucket() && repair.isCompacted(range);
+    // The bucket doesn't tell how its records were compacted, or what was given up.
+    boolean isUnknown = source.isBucket() && repair.mayHaveGaps(range);
     return !isUnknown && !expiresTooEarly(copy) && rules.allow(range.startOffset(), copy);
   }
 

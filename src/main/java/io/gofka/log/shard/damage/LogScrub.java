@@ -22,6 +22,7 @@ final class LogScrub {
   private final ShardPartition partition;
   private final long endOffset;
   private long offset;
+  private boolean readsDeleted;
   // Keeps the index of the current segment between the steps.
   private Optional<SegmentCheck> check = Optional.empty();
 
@@ -34,13 +35,27 @@ final class LogScrub {
     this.offset = fromOffset;
   }
 
+  /** A whole pass that also reads the deleted records of the first segment. */
+  static LogScrub withDeletedRecords(ShardPartition partition) {
+    var scrub = new LogScrub(partition, 0);
+    scrub.readsDeleted = true;
+    return scrub;
+  }
+
+  boolean readsDeleted() {
+    return readsDeleted;
+  }
+
   ShardPartition partition() {
     return partition;
   }
 
   /** Everything below it is scrubbed. */
   long offset() {
-    return Math.max(offset, partition.log().logStartOffset());
+    PartitionLog log = partition.log();
+    Segment first = log.segments().get(0);
+    boolean isInFirst = readsDeleted && first.sizeBytes() > 0 && offset < first.endOffset();
+    return Math.max(offset, isInFirst ? first.baseOffset() : log.logStartOffset());
   }
 
   boolean isAtEnd() {

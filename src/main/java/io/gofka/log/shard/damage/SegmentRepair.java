@@ -15,6 +15,7 @@ import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
 import io.gofka.log.shard.damage.CopySources.Holder;
 import io.gofka.log.shard.damage.GuidedRepair.Guide;
 import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardAborts;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardPools;
 import io.gofka.log.shard.work.ShardWork;
@@ -88,6 +89,7 @@ final class SegmentRepair {
       ShardWork work,
       ShardFailures failures,
       SegmentHolds holds,
+      ShardAborts aborts,
       CopySources sources,
       Supplier<UUID> uniqueIds) {}
 
@@ -235,7 +237,15 @@ final class SegmentRepair {
       search(range, false).start();
     } else { // The records are deleted anyway.
       var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
-      onWorker(() -> rewrite.fill(nothing, true), filled -> copyIntact());
+      onWorker(
+          () -> rewrite.fill(nothing, true),
+          filled -> {
+            if (filled == Filled.REFUSED) {
+              discard(new Failed(new IOException("its aborted transactions can't be read")));
+            } else {
+              copyIntact();
+            }
+          });
     }
   }
 
@@ -355,7 +365,29 @@ final class SegmentRepair {
   }
 
   void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
-    ask(source, range, isCompacted(range) || guide.isPresent(), answered);
+    if (isCompacted(range) || guide.isPresent()) {
+      askCommitted(source, range, answered);
+    } else if (mayHaveGaps(range)) {
+      new CopyBesideGaps(log, stepsWith(source), range, answered).start();
+    } else {
+      ask(source, range, false, answered);
+    }
+  }
+
+  private CopyBesideGaps.Steps stepsWith(Holder source) {
+    return new CopyBesideGaps.Steps() {
+      @Override
+      public void ask(
+          OffsetRange range, boolean emptiesAborted, Consumer<Optional<Copy>> answered) {
+        SegmentRepair.this.ask(source, range, emptiesAborted, answered);
+      }
+
+      @Override
+      public void loadAborted(long offset, Runnable then) {
+        isAsking = true;
+        parts.aborts.load(partition, offset, () -> whenAnswered(then));
+      }
+    };
   }
 
   void askCommitted(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
@@ -371,7 +403,13 @@ final class SegmentRepair {
         source, partition, request, answer -> whenAnswered(() -> answered.accept(answer)));
   }
 
-  boolean isCompacted(OffsetRange range) {
+  boolean mayHaveGaps(OffsetRange range) {
+    return isCompacted(range)
+        || (log.compaction().mayHaveChanged(segment)
+            && log.compaction().removals().givenUpEndOffset() > range.startOffset());
+  }
+
+  private boolean isCompacted(OffsetRange range) {
     return log.compaction().mayHaveChanged(segment)
         && log.compaction().removals().replacingEndOffset() > range.startOffset();
   }

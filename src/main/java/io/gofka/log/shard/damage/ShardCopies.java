@@ -36,7 +36,7 @@ import java.util.function.Consumer;
  */
 public final class ShardCopies {
   /** A replica that can't tell must not pass for a replica without damage. */
-  private static final Source UNREADABLE = new Source(0, 0, 0, true, 0);
+  private static final Source UNREADABLE = new Source(0, 0, 0, 0, true, 0);
 
   private final PartitionTable table;
   private final ShardWork work;
@@ -173,6 +173,7 @@ public final class ShardCopies {
         log.compaction().firstDirtyOffset(),
         removals.expiredEndOffset(),
         removals.replacingEndOffset(),
+        removals.givenUpEndOffset(),
         !log.damage().isEmpty(),
         log.compaction().segmentsHash());
   }
@@ -239,22 +240,11 @@ public final class ShardCopies {
       if (batch.nextOffset() > endOffset
           || batch.sizeInBytes() > maxBytes - batches.readableBytes()) {
         endOffset = Math.max(offsets.startOffset(), batch.baseOffset());
-      } else if (isAborted(batch)) {
+      } else if (aborted.stream().anyMatch(transaction -> transaction.contains(batch))) {
         BatchThinning.writeEmpty(batch, batches);
       } else {
         batches.writeBytes(batch.bytes(), batch.start(), batch.sizeInBytes());
       }
-    }
-
-    private boolean isAborted(RecordBatch batch) {
-      return batch.isTransactional()
-          && !batch.isControl()
-          && aborted.stream()
-              .anyMatch(
-                  transaction ->
-                      transaction.producerId() == batch.producerId()
-                          && transaction.firstOffset() <= batch.lastOffset()
-                          && batch.lastOffset() < transaction.lastOffset());
     }
   }
 }

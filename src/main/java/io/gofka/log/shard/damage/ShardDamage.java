@@ -57,10 +57,10 @@ public final class ShardDamage {
     this.table = table;
     this.work = work;
     this.unopened = unopened;
-    this.scrubs = new ShardScrubs(table, loop, work, failures, ledger);
+    this.scrubs = new ShardScrubs(table, loop, work, failures, ledger, this::onFoundInDeleted);
     this.copies = new ShardCopies(table, work, failures, aborts, logDirectories);
     var sources = new CopySources(table, loop, tier, copies);
-    var parts = new SegmentRepair.Parts(loop, work, failures, holds, sources, uniqueIds);
+    var parts = new SegmentRepair.Parts(loop, work, failures, holds, aborts, sources, uniqueIds);
     this.repairs = new ShardRepairs(table, parts, ledger);
     this.losses = new ShardLosses(table, parts, repairs);
   }
@@ -106,6 +106,18 @@ public final class ShardDamage {
     }
     scrubs.onDamageFound(partition);
     repairs.onFound(partition, added.get(0).startOffset());
+  }
+
+  private void onFoundInDeleted(ShardPartition partition, Segment segment) {
+    if (repairs.onFoundInDeleted(partition, segment)) {
+      scrubs.onDamageFound(partition);
+      LOG.warn(
+          "{}: the disk has damaged deleted records in {}/logs/{}. The segment is written anew"
+              + " without them; then compaction and moves between log directories work again",
+          partition.id(),
+          partition.directoryName(),
+          segment.path());
+    }
   }
 
   /** A log was opened that has stored damage. */

@@ -53,6 +53,8 @@ final class ShardRepairs {
     private final Map<Long, String> problems = new HashMap<>();
     private Optional<GivenUp> givenUp = Optional.empty();
     private Optional<String> whyNotGivenUp = Optional.empty();
+    // Its turn comes when no other damage is left.
+    private Optional<Segment> withDeletedDamage = Optional.empty();
     // Whether something has changed since the last attempt began.
     private boolean isOutdated;
     private boolean hasLoggedProblem;
@@ -93,6 +95,19 @@ final class ShardRepairs {
     if (!due.contains(plan) && !running.equals(Optional.of(plan))) {
       tryLater(plan);
     }
+  }
+
+  /**
+   * Damage below the log's start needs no copy, and isn't stored: failing work finds it again.
+   *
+   * @return false if the damage was known
+   */
+  boolean onFoundInDeleted(ShardPartition partition, Segment segment) {
+    Plan plan = plans.computeIfAbsent(partition, Plan::new);
+    boolean isNew = !plan.withDeletedDamage.equals(Optional.of(segment));
+    plan.withDeletedDamage = Optional.of(segment);
+    onFound(partition, 0);
+    return isNew;
   }
 
   /** Tries all damage of the log again now. */
@@ -152,7 +167,12 @@ final class ShardRepairs {
   }
 
   private boolean isDamaged(ShardPartition partition) {
-    return table.isReadable(partition) && !partition.log().damage().isEmpty();
+    return table.isReadable(partition)
+        && (!partition.log().damage().isEmpty()
+            || planOf(partition)
+                .flatMap(plan -> plan.withDeletedDamage)
+                .filter(partition.log().reader()::contains)
+                .isPresent());
   }
 
   private void tryLater(Plan plan) {
@@ -192,8 +212,9 @@ final class ShardRepairs {
     PartitionLog log = partition.log();
     plan.isOutdated = false;
     plan.givenUp = plan.givenUp.filter(lost -> lost.holdsFor(partition));
-    long offset = nextDamagedOffset(plan);
-    Segment segment = log.reader().segmentFor(offset);
+    Optional<Segment> ofDeleted = plan.withDeletedDamage.filter(it -> log.damage().isEmpty());
+    long offset = ofDeleted.map(Segment::baseOffset).orElseGet(() -> nextDamagedOffset(plan));
+    Segment segment = ofDeleted.orElseGet(() -> log.reader().segmentFor(offset));
     try {
       if (segment == log.segments().get(log.segmentCount() - 1)) {
         log.rollEarly(loop.timestampMs());

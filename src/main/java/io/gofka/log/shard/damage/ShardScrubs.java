@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 
 /**
@@ -48,6 +49,7 @@ final class ShardScrubs {
   private final ShardWork work;
   private final ShardFailures failures;
   private final DamageLedger ledger;
+  private final BiConsumer<ShardPartition, Segment> onDeletedDamage;
   private final Map<ShardPartition, LogScrub> urgent = new LinkedHashMap<>();
   private final Map<ShardPartition, Long> suspectedAtMs = new HashMap<>();
   private final Deque<ShardPartition> due = new ArrayDeque<>();
@@ -57,17 +59,22 @@ final class ShardScrubs {
   private boolean isStepRunning;
   private boolean isBackgroundPaused;
 
+  /**
+   * @param onDeletedDamage gets a segment whose deleted records may have made other work fail
+   */
   ShardScrubs(
       PartitionTable table,
       Loop loop,
       ShardWork work,
       ShardFailures failures,
-      DamageLedger ledger) {
+      DamageLedger ledger,
+      BiConsumer<ShardPartition, Segment> onDeletedDamage) {
     this.table = table;
     this.loop = loop;
     this.work = work;
     this.failures = failures;
     this.ledger = ledger;
+    this.onDeletedDamage = onDeletedDamage;
   }
 
   // ---- what to scrub
@@ -80,15 +87,20 @@ final class ShardScrubs {
     }
   }
 
-  /** The same for a log in which other work has failed, unless the cause is known. */
+  /**
+   * The same for a log in which other work has failed, unless the cause is known. Compaction and
+   * moves read whole segments, so this scrub reads deleted records too.
+   */
   void onSuspicion(ShardPartition partition) {
     Long lastMs = suspectedAtMs.get(partition);
     if ((lastMs == null || loop.nowMs() - lastMs >= SUSPICION_PAUSE_MS)
-        && hasRecords(partition)
+        && table.isReadable(partition)
+        && partition.log().sizeBytes() > 0
         && partition.log().damage().isEmpty()
         && !urgent.containsKey(partition)) {
       suspectedAtMs.put(partition, loop.nowMs());
-      scrubNow(partition);
+      urgent.put(partition, LogScrub.withDeletedRecords(partition));
+      proceed();
     }
   }
 
@@ -209,6 +221,11 @@ final class ShardScrubs {
     }
     scrub.onChecked(checked);
     failures.onDamage(partition, segment, checked.damage());
+    long startOffset = partition.log().logStartOffset();
+    if (scrub.readsDeleted()
+        && checked.damage().stream().anyMatch(range -> range.endOffset() <= startOffset)) {
+      onDeletedDamage.accept(partition, segment);
+    }
     if (isInBackground(scrub)) {
       pauseBackground(Math.max(checked.bytes(), MIN_STEP_BYTES));
       unstoredBytes += checked.bytes();

@@ -4,7 +4,8 @@
  *
  * <ol>
  *   <li>A read or one of the {@link ShardScrubs} finds damage. Work that only fails, such as
- *       compaction, starts a scrub of its log. The log stores the damaged offsets.
+ *       compaction, starts a scrub of its log. The log stores the damaged offsets. That scrub also
+ *       finds damage in deleted records, which the repair leaves out.
  *   <li>The replica keeps its role and its place in the ISR. Reads of the damaged offsets fail, and
  *       compaction pauses.
  *   <li>{@link ShardRepairs} starts a {@link SegmentRepair}, which writes the segment anew. It gets

@@ -252,7 +252,8 @@ public final class ShardPush {
             endOffset,
             highWatermark,
             logStartOffset,
-            records);
+            records,
+            partition.log().compaction().removals().areOnlyGivenUp());
     int bytes = records.readableBytes();
     feed.pushed(endOffset, bytes);
     pushedBytes += bytes;

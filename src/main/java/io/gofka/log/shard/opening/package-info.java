@@ -37,7 +37,8 @@
  *
  * <p>No CRC protects a batch's leader epoch. A start corrects a last epoch that hasn't begun. An
  * epoch that has begun, and fits its neighbours, makes the replicas differ: the followers copy that
- * batch again. If that replica wins an election after a power failure, unsynced records that only
- * other replicas have are set aside.
+ * batch again. An election ignores such an epoch if a longer log has committed that batch, by its
+ * high watermark. After a power failure, the stored high watermark is up to five seconds old. So a
+ * false epoch in the last seconds' batches can still win, and the later records are set aside.
  */
 package io.gofka.log.shard.opening;

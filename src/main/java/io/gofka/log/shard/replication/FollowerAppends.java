@@ -69,7 +69,11 @@ public final class FollowerAppends {
               + ", the log at "
               + log.logEndOffset());
     }
-    if (!log.mustAnnounceGaps(batches, pushed.highWatermark())) {
+    boolean mustAnnounce =
+        pushed.areGapsGivenUp()
+            ? log.mustAnnounceGivenUpGaps(batches)
+            : log.mustAnnounceGaps(batches, pushed.highWatermark());
+    if (!mustAnnounce) {
       write(partition, followed, log, batches, done);
       return;
     }

@@ -25,7 +25,7 @@ class CopyFormsTest {
   void answerArrivesAsItWasGiven() {
     var forms = new CopyForms();
     var question = new CopyBatches(new TopicIdPartition(new UUID(1, 2), "orders", 3), 4, 5, true);
-    var source = new CopyBatches.Source(6, 7, 8, true, -9);
+    var source = new CopyBatches.Source(6, 7, 8, 10, true, -9);
     var copy = CopyBatches.Copy.none(4, source);
 
     assertEquals(copy, forms.answer(forms.reply(copy), question));

@@ -84,7 +84,7 @@ class ReplicaFrameTest {
             new Watermark(TOPIC, 0, 3, 1, 12, 4),
             pushed(7, 40, 43, records),
             new Diverged(TOPIC, 1, 3, 2, new OffsetAndEpoch(17, 2)),
-            pushed(8, 40, 43, records),
+            new LeaderMessage.Pushed(TOPIC, 8, 3, 1, 40, 43, 40, 0, records, true),
             new Refused(TOPIC, 2, 3, 4, ErrorCode.OFFSET_OUT_OF_RANGE, 99),
             new Refused(TOPIC, 2, 3, 4, ErrorCode.FENCED_LEADER_EPOCH, -1));
     ByteBuf written = write(said.stream().map(ReplicaForms::entry).toList());

@@ -129,7 +129,8 @@ final class ReplicatingNode implements AutoCloseable {
           pushed.endOffset(),
           pushed.highWatermark(),
           pushed.logStartOffset(),
-          Unpooled.wrappedBuffer(bytes));
+          Unpooled.wrappedBuffer(bytes),
+          false);
     }
     return message;
   }

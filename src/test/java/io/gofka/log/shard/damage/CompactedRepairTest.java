@@ -180,6 +180,29 @@ class CompactedRepairTest {
   }
 
   @Test
+  void compactionGoesOnAfterDamageInDeletedRecords() throws IOException {
+    stop();
+    start(1);
+    configure("compact,delete", 0);
+    long deleted = keep();
+    long old = put("key", "old");
+    put("key", "new");
+    finishSegment();
+    KeyValues expected = KeyValues.of(shards.batches(1).stream().skip(1).toList());
+    shards.flip(1, deleted, IN_RECORDS);
+    shards.cluster.deleteBefore(shards.id, old);
+
+    assertTrue(compact(1));
+    shards.cluster.advance(2_000);
+
+    assertTrue(compact(1));
+    assertFalse(hasRecordAt(1, old));
+    shards.broker(1).restart();
+    shards.assertRepaired();
+    assertEquals(expected, KeyValues.of(shards.batches(1)));
+  }
+
+  @Test
   void replicasThatHaveCompactedDifferentlyRepairEachOther() throws IOException {
     long old = put("key", "old");
     long first = keep();
@@ -469,7 +492,7 @@ class CompactedRepairTest {
   }
 
   /**
-   * A log with gaps that were given up counts as a log whose tombstones may have expired.
+   * A compacted log with gaps that were given up counts as a log whose tombstones may have expired.
    *
    * @return the offset of a replaced record, which the leader has tried to repair
    */
@@ -488,7 +511,6 @@ class CompactedRepairTest {
       shards.giveUp(shards.giveUp(List.of()).ranges());
       shards.cluster.advance(5_000);
     }
-    assertTrue(hasExpired(1));
     shards.makeUnreadable(1, old);
     shards.scrub(1);
     shards.cluster.advance(2_000);
@@ -502,18 +524,22 @@ class CompactedRepairTest {
     long old = damageAReplacedRecordBeforeGaps();
 
     shards.assertRepaired();
+    assertFalse(hasExpired(1));
     assertTrue(hasRecordAt(1, old));
   }
 
   @ParameterizedTest
   @CsvSource({"delete, 0", "compact, 3600000"})
   void copyIsNotCompactedAgainstTheTopicsSettings(String policy, int minLagMs) throws IOException {
+    put("other", "old");
+    put("other", "new");
     finishSegment();
     assertTrue(compact(1));
     configure(policy, minLagMs);
 
     long old = damageAReplacedRecordBeforeGaps();
 
+    assertTrue(hasExpired(1));
     assertEquals(1, shards.damage(1).size(), "the repair has taken a compacted copy");
     assertTrue(hasRecordAt(2, old));
   }

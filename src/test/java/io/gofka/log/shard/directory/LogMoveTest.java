@@ -10,6 +10,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DescribeLogs.LogDescription;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.MeasureLogs;
@@ -32,6 +33,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several log directories: where logs lie, and how they move from one to another (KIP-113). */
 class LogMoveTest extends TwoDirectories {
@@ -217,6 +220,29 @@ class LogMoveTest extends TwoDirectories {
 
     assertEquals("/a", directory());
     assertEquals(List.of(new OffsetRange(0, 1)), fixture.partition(ID).log().damage().ranges());
+  }
+
+  /** The only segment has five records. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void damageInDeletedRecordsEndsOnlyOneMove(int startOffset) throws IOException {
+    List<String> values = new ArrayList<>(appendMany(0, 5).subList(startOffset, 5));
+    memoryA.flip(fixture.log(ID).segments().get(0).path(), RecordBatch.CRC_AT, 0);
+    var deletion = new DeleteRecordsBefore.Deletion(ID, startOffset);
+    shard.deletion().deleteRecords(new DeleteRecordsBefore(List.of(deletion), 1_000), done -> {});
+    move("/b");
+    finishMove();
+    assertEquals("/a", directory());
+
+    move("/b");
+    finishMove();
+
+    assertEquals("/b", directory());
+    restart();
+    assertEquals(startOffset, fixture.log(ID).logStartOffset());
+    values.addAll(appendMany(5, 1));
+    assertEquals(values, values());
+    assertEquals(6, fixture.log(ID).logEndOffset());
   }
 
   @Test

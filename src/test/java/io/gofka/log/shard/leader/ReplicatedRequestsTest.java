@@ -412,7 +412,8 @@ class ReplicatedRequestsTest {
         pushed.endOffset(),
         pushed.highWatermark(),
         pushed.logStartOffset(),
-        records);
+        records,
+        false);
   }
 
   @Test

@@ -1,0 +1,154 @@
+package io.gofka.log.shard.damage;
+
+import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A topic that was never compacted has a gap that an operator has given up. */
+class RepairAfterGiveUpTest {
+  private RottingShards shards;
+
+  @BeforeEach
+  void start() throws IOException {
+    shards =
+        new RottingShards(
+            2, Map.of("min.insync.replicas", "1", "internal.segment.bytes", "10000000"));
+  }
+
+  @AfterEach
+  void stop() {
+    shards.cluster.stop();
+  }
+
+  /** Broker 2 gets the following records only after {@link RottingShards#connect}. */
+  private void leaveFollowerBehind() {
+    shards.isolate(2);
+    shards.cluster.lead("t", 1, 2, 1);
+    shards.cluster.advance(100);
+  }
+
+  /** Returns the offset of the aborted record. */
+  private long abortBetweenRecords() {
+    long offset = shards.putInTransaction(7, "aborted");
+    shards.append(6);
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.append(12);
+    return offset;
+  }
+
+  private void giveUp(long offset, int... brokers) {
+    shards.age();
+    for (int broker : brokers) {
+      shards.flip(broker, offset, IN_RECORDS);
+    }
+    shards.connect();
+    shards.scrub(1);
+    assertEquals(Optional.empty(), shards.giveUp(shards.giveUp(List.of()).ranges()).refusal());
+    shards.cluster.advance(5_000);
+  }
+
+  private void assertRepairRestores(int broker, byte[] before) throws IOException {
+    shards.scrub(broker);
+    shards.cluster.advance(5_000);
+    shards.assertRepaired();
+    assertArrayEquals(before, shards.broker(broker).bytes(shards.id));
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void repairKeepsAbortedRecords(int broker) throws IOException {
+    long aborted = abortBetweenRecords();
+    giveUp(15, 1, 2);
+    byte[] before = shards.broker(broker).bytes(shards.id);
+    shards.isolate(broker);
+    shards.broker(broker).restart();
+    shards.connect();
+
+    shards.makeUnreadable(broker, aborted);
+
+    assertRepairRestores(broker, before);
+  }
+
+  @Test
+  void secondGapCostsTheFollowerNoAbortedRecord() throws IOException {
+    abortBetweenRecords();
+    giveUp(15, 1, 2);
+
+    giveUp(12, 1, 2);
+
+    assertRepairRestores(2, shards.broker(1).bytes(shards.id));
+  }
+
+  /** The index proves only a copy that comes in one answer. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void largeRangeIsRepairedAfterAFollowerHasCopiedTheGap(int broker) throws IOException {
+    leaveFollowerBehind();
+    abortBetweenRecords();
+    long first = shards.log(1).logEndOffset();
+    for (int i = 0; i < 5; i++) {
+      var large = RottingShards.batch("key", Optional.of("x".repeat(400_000)));
+      shards.append(large.build(), Origin.CLIENT);
+    }
+    shards.append(3);
+    giveUp(first + 6, 1);
+    byte[] before = shards.broker(broker).bytes(shards.id);
+
+    for (int i = 0; i < 5; i++) {
+      shards.flip(broker, first + i, IN_RECORDS);
+    }
+
+    assertRepairRestores(broker, before);
+  }
+
+  /** Broker 3 has copied the gap, so it doesn't know that the records there were aborted. */
+  @Test
+  void abortedRecordThatWasGivenUpDoesNotComeBackAsCommitted() throws IOException {
+    stop();
+    shards = new RottingShards(3, Map.of());
+    shards.isolate(3);
+    shards.cluster.lead("t", 1, 2, 1, 2);
+    shards.cluster.advance(2_000);
+    shards.append(1);
+    long aborted = abortBetweenRecords();
+    shards.age();
+    shards.flip(1, aborted, IN_RECORDS);
+    shards.flip(2, aborted, IN_RECORDS);
+    shards.connect();
+    shards.scrub(1);
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.cluster.cut(1, 2);
+    shards.cluster.cut(2, 3);
+    shards.cluster.advance(5_000);
+    assertEquals(List.of(), shards.log(3).reader().aborted(0, aborted + 1));
+    shards.broker(2).disk().removeRot();
+    shards.cluster.cut(1, 3);
+    shards.cluster.connect(2, 3);
+
+    shards.makeUnreadable(3, 0);
+    shards.scrub(3);
+    shards.cluster.advance(5_000);
+
+    assertEquals(List.of(), shards.damage(3));
+    assertEquals(
+        List.of(0),
+        shards.batches(3).stream()
+            .filter(batch -> batch.baseOffset() == aborted)
+            .map(RecordBatch::recordsCount)
+            .toList());
+  }
+}

@@ -6,12 +6,15 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.Gofka;
+import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.verify.Recovery;
 import io.gofka.mirror.verify.Recovery.Gap;
 import io.gofka.mirror.verify.Recovery.Plan;
+import io.gofka.mirror.verify.Recovery.Promoted;
+import io.gofka.mirror.verify.Recovery.UnsureKeys;
 import io.gofka.platform.config.NamePattern;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.tools.admin.Tools;
@@ -22,6 +25,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,7 +41,7 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = {
       "After a forced promotion, append the committed records that only the source has, after asking. Groups without offsets here get the source's.",
-      "It compares all records of the promoted topics. If it is interrupted, wait until the replicas are in sync, and run it again. Two runs at once can append records twice."
+      "It compares all records of the promoted topics. If it is interrupted, run it again. A run stops any earlier run in this cluster, by the transactional id gofka-recover."
     },
     abbreviateSynopsis = true)
 final class RecoverRecords implements Callable<Integer> {
@@ -61,6 +65,13 @@ final class RecoverRecords implements Callable<Integer> {
   @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
   private String exclude = "";
 
+  @Option(
+      names = "--unsure-keys",
+      paramLabel = "ACTION",
+      description =
+          "For keys of compacted topics that only one cluster has, if a tombstone may have expired in the other cluster: refuse, append the source's values, or skip the keys. Default: refuse.")
+  private UnsureKeys unsureKeys = UnsureKeys.REFUSE;
+
   @Override
   public Integer call() {
     PatternOptions.check(connection, "--topics", topics);
@@ -68,6 +79,7 @@ final class RecoverRecords implements Callable<Integer> {
     return connection.use(
         Map.of("max.request.size", MAX_REQUEST_BYTES),
         here -> {
+          long askedAtMs = Clock.SYSTEM.nowMs();
           DescribedMirror mirror = MirrorCommand.find(Tools.of(here), name);
           if (MirrorReport.isRestore(mirror)
               || (topics == null && mirror.topics().stream().noneMatch(PromoteMirror::hasEnded))) {
@@ -75,7 +87,8 @@ final class RecoverRecords implements Callable<Integer> {
                 "Mirror '%s' has promoted no topic of a source. If an earlier mirror has, name the topics with --topics."
                     .formatted(name));
           }
-          return source.use(connection, mirror, aws.keys(), there -> recover(mirror, there, here));
+          return source.use(
+              connection, mirror, aws.keys(), there -> recover(mirror, askedAtMs, there, here));
         });
   }
 
@@ -83,7 +96,7 @@ final class RecoverRecords implements Callable<Integer> {
     return connection.fail(new CommandError("REFUSED", Printable.of(sentences)));
   }
 
-  private int recover(DescribedMirror mirror, Gofka there, Gofka here) {
+  private int recover(DescribedMirror mirror, long askedAtMs, Gofka there, Gofka here) {
     TopicListing atSource = connection.await(Tools.of(there).topics().listing());
     Set<String> leftOut = new TreeSet<>(atSource.topics().keySet());
     leftOut.addAll(atSource.errors().keySet());
@@ -96,24 +109,25 @@ final class RecoverRecords implements Callable<Integer> {
       return refuse("The source has none of these topics, or hides them from its user.");
     }
     try (var recovery = new Recovery(there, here, connection.timeout().toMillis())) {
-      Plan plan = recovery.plan(chosen);
+      if (!options.isDryRun()) {
+        recovery.fenceEarlierRuns();
+      }
+      Plan plan = recovery.plan(withTimes(chosen, mirror, askedAtMs), unsureKeys);
       if (!leftOut.isEmpty() || !plan.notes().isEmpty()) {
         connection.noteProblem();
       }
       JsonObject json = json(plan).put("notCompared", List.copyOf(leftOut));
-      if (plan.gaps().isEmpty() && plan.groups().isEmpty()) {
+      if (plan.isEmpty()) {
         if (!connection.json()) {
           print(plan, leftOut, connection.out());
         }
         String done = "Nothing to recover in " + Counts.of(chosen.size(), "topic") + ".";
         connection.print(done, json.put("recovered", true));
       } else if (options.confirms(connection, out -> print(plan, leftOut, out))) {
-        recovery.carryOut(plan);
+        Recovery.Done done = recovery.carryOut(plan);
         connection.print(
             "Appended %s, and set the offsets of %s."
-                .formatted(
-                    Counts.of(plan.gaps().stream().mapToLong(Gap::records).sum(), "record"),
-                    Counts.of(plan.groups().size(), "group")),
+                .formatted(Counts.of(done.records(), "record"), Counts.of(done.groups(), "group")),
             json.put("recovered", true));
       } else {
         connection.print(PlanOptions.UNCHANGED, json.put("recovered", false));
@@ -148,6 +162,20 @@ final class RecoverRecords implements Callable<Integer> {
     return chosen;
   }
 
+  /** An unsure topic may have missed tombstones at any time. */
+  private static Map<String, Promoted> withTimes(
+      Map<String, UUID> topics, DescribedMirror mirror, long askedAtMs) {
+    Map<String, Promoted> all = new TreeMap<>();
+    topics.forEach((topic, id) -> all.put(topic, new Promoted(id, OptionalLong.empty())));
+    for (var topic : mirror.topics()) {
+      if (!topic.unsure() && topic.topicId().equals(topics.get(topic.name()))) {
+        var completeAtMs = OptionalLong.of(askedAtMs - topic.storedCompleteAgeMs());
+        all.put(topic.name(), new Promoted(topic.topicId(), completeAtMs));
+      }
+    }
+    return all;
+  }
+
   private static void print(Plan plan, Set<String> leftOut, PrintWriter out) {
     if (!plan.gaps().isEmpty()) {
       var table = new TextTable("APPEND TO", "RECORDS", "OFFSETS AT THE SOURCE").numbers("RECORDS");
@@ -159,7 +187,14 @@ final class RecoverRecords implements Callable<Integer> {
       }
       table.print(out);
     }
-    List<String> lines = new ArrayList<>(plan.notes());
+    List<String> lines = new ArrayList<>();
+    plan.tombstones()
+        .forEach(
+            (partition, keys) ->
+                lines.add(
+                    "%s gets tombstones for %s that the source has deleted."
+                        .formatted(partition, Counts.of(keys, "key"))));
+    lines.addAll(plan.notes());
     plan.groups()
         .forEach(
             (group, offsets) ->
@@ -183,9 +218,19 @@ final class RecoverRecords implements Callable<Integer> {
                         .put("records", it.records())
                         .put("firstOffset", it.firstOffset())
                         .put("lastOffset", it.lastOffset()));
+    var tombstones =
+        plan.tombstones().entrySet().stream()
+            .map(
+                it ->
+                    new JsonObject()
+                        .put("topic", it.getKey().topic())
+                        .put("partition", it.getKey().partition())
+                        .put("keys", it.getValue()));
     return JsonObject.of(
         "partitions",
         gaps.toList(),
+        "tombstones",
+        tombstones.toList(),
         "groups",
         List.copyOf(plan.groups().keySet()),
         "notes",

@@ -1,52 +1,56 @@
 package io.gofka.mirror.verify;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.gofka.client.Header;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.mirror.verify.CommittedLog.Entry;
-import java.util.Arrays;
-import java.util.Collections;
+import io.gofka.mirror.verify.Verification.Side;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The committed records that a source's partition has, and its promoted copy lacks.
  *
- * <p>Both logs are equal up to the promotion, and then use the same offsets for other records.
- * Nobody has stored that offset, and both sides may have compacted or deleted records since. So the
- * last record that both have takes its place. Missing are the source's records after it, and those
- * of transactions that were open there, which the promotion may have aborted.
+ * <p>Missing are the source's records after the {@link Divergence}. A record that a recovery has
+ * carried over, in either direction, names its {@link Origin}, and isn't missing.
  *
- * <p>A record that was sent again has a header with its offset at the source, and isn't missing any
- * more. In a compacted topic, only a key's last value is missing, and only if the copy has no newer
- * value.
+ * <p>In a compacted topic, only a key's last value is missing, and only if the copy has no newer
+ * value. A deletion is missing if the source has had a key's last value here, and has no record of
+ * the key any more. A key that only one side has is <i>unsure</i> if the other side may have had a
+ * tombstone for it, which has expired.
  */
 final class MissingRecords {
-  static final String HEADER = "gofka-recovered";
-
   /**
-   * @param topicId of the copy. It tells this recovery's headers from those of an earlier failover.
    * @param deletes whether retention moves the start of the log
    * @param maxKeys held at a time; further keys take further passes
+   * @param outlivesTombstones whether a tombstone that only this side has had can have expired by
+   *     now. It is asked after the reading, which may take long.
    */
-  record Rules(String topicId, boolean compacts, boolean deletes, int maxKeys) {}
+  record Rules(
+      boolean compacts, boolean deletes, int maxKeys, Predicate<Side> outlivesTombstones) {}
 
   private record Last(long offset, long timestampMs) {}
+
+  private static final long NO_TIMESTAMP = -1;
 
   private final CommittedLog source;
   private final CommittedLog here;
   private final Rules rules;
-  private final OffsetSet missing = new OffsetSet();
-  private long commonEnd;
+  private final Divergence divergence;
 
-  /** The first offset at which the two sides have different records. */
-  private long firstConflict = Long.MAX_VALUE;
+  // Offsets at the source.
+  private final OffsetSet missing;
+  private final OffsetSet unsureAtSource = new OffsetSet();
+
+  // Offsets here.
+  private final OffsetSet deleted = new OffsetSet();
+  private final OffsetSet unsureHere;
 
   private long expired;
   private long replaced;
@@ -56,138 +60,159 @@ final class MissingRecords {
     this.source = source;
     this.here = here;
     this.rules = rules;
-    compare();
-    if (rules.deletes) {
-      missing.stream()
-          .takeWhile(offset -> offset < here.start())
-          .forEach(
-              offset -> {
-                missing.remove(offset);
-                expired++;
-              });
+    this.divergence = new Divergence(source, here);
+    this.missing = divergence.maybeUncopied();
+    this.unsureHere = divergence.maybeRemovedAtSource();
+    dropRecovered();
+    dropExpiredAndReturning();
+    if (rules.compacts) {
+      withLastValues(source, missing, this::dropReplaced);
+      deleted.addAll(divergence.removedAtSource());
+      keepKeysOfOneSide(here, deleted, source);
+      findUnsureAtSource();
     }
-    OptionalLong next = missing.stream().findFirst();
-    while (next.isPresent()) {
-      Map<UUID, Last> lastByKey = new HashMap<>();
-      next = rules.compacts ? collectKeys(next.getAsLong(), lastByKey) : OptionalLong.empty();
-      dropWhatIsHere(lastByKey);
+    if (rules.compacts && rules.outlivesTombstones.test(Side.SOURCE)) {
+      keepKeysOfOneSide(here, unsureHere, source);
+    } else {
+      unsureHere.clear();
     }
   }
 
-  private void compare() {
-    Map<Long, OffsetSet> openByProducer = new HashMap<>();
-    Iterator<Entry> copies = here.entries(source.start());
-    Entry copy = copies.hasNext() ? copies.next() : null;
-    for (Iterator<Entry> originals = source.entries(0); originals.hasNext(); ) {
-      Entry original = originals.next();
-      long offset = original.offset();
-      while (copy != null && copy.offset() < offset && offset < firstConflict) {
-        copy = copies.hasNext() ? copies.next() : null;
-      }
-      boolean hasBoth = copy != null && copy.offset() == offset && offset < firstConflict;
-      if (original.record().isEmpty()) {
-        OffsetSet ended = openByProducer.remove(original.producerId());
-        if (ended != null) {
-          missing.addAll(ended);
-        }
-      } else if (hasBoth && isSame(original, copy)) {
-        missing.clear(); // These were copied, and have been compacted or deleted here.
-        commonEnd = offset + 1;
-      } else {
-        firstConflict = hasBoth ? offset : firstConflict;
-        (original.isTransactional()
-                ? openByProducer.computeIfAbsent(original.producerId(), any -> new OffsetSet())
-                : missing)
-            .add(offset);
-      }
-    }
-    openByProducer.values().forEach(missing::addAll); // Their markers lie beyond the end.
-  }
-
-  private static boolean isSame(Entry original, Entry copy) {
-    StoredRecord one = original.record().orElseThrow();
-    return original.producerId() == copy.producerId()
-        && copy.record()
-            .filter(other -> one.timestampMs() == other.timestampMs())
-            .filter(other -> Arrays.equals(one.key(), other.key()))
-            .filter(other -> Arrays.equals(one.value(), other.value()))
-            .filter(other -> one.headers().size() == other.headers().size())
-            .isPresent();
-  }
-
-  /** Drops the values that the source itself has replaced. Returns where the next pass begins. */
-  private OptionalLong collectKeys(long from, Map<UUID, Last> lastByKey) {
-    OptionalLong next = OptionalLong.empty();
-    for (StoredRecord record : source.records(from)) {
-      if (record.key() == null) {
+  private void dropRecovered() {
+    CommittedLog.Cursor originals = source.cursor();
+    for (StoredRecord record : here.records(divergence.commonEnd())) {
+      Origin origin = Origin.in(record).orElse(null);
+      if (origin == null || !source.spans(origin.offset())) {
         continue;
       }
-      UUID key = UUID.nameUUIDFromBytes(record.key());
-      Last earlier = lastByKey.remove(key);
-      if (earlier != null) {
-        missing.remove(earlier.offset);
-      }
-      if (next.isEmpty() && missing.contains(record.offset())) {
-        if (lastByKey.size() < rules.maxKeys) {
-          lastByKey.put(key, new Last(record.offset(), record.timestampMs()));
-        } else {
-          next = OptionalLong.of(record.offset());
-        }
+      Optional<Entry> original = originals.at(origin.offset());
+      if (isOriginal(original, origin)) {
+        missing.remove(origin.offset());
+      } else if (original.isEmpty() && record.value() != null) {
+        unsureHere.add(record.offset());
       }
     }
-    return next;
   }
 
-  private void dropWhatIsHere(Map<UUID, Last> lastByKey) {
-    for (StoredRecord record : here.records(commonEnd)) {
-      OptionalLong origin = origin(record.headers());
-      if (origin.isPresent()) {
-        missing.remove(origin.getAsLong());
-      } else if (record.key() != null && !lastByKey.isEmpty()) {
-        Last last = lastByKey.get(UUID.nameUUIDFromBytes(record.key()));
-        if (last != null && missing.contains(last.offset) && isNewer(record, last)) {
-          missing.remove(last.offset);
-          replaced++;
-        }
+  /** A record would return if a recovery has carried it from here to the source. */
+  private void dropExpiredAndReturning() {
+    CommittedLog.Cursor originals = here.cursor();
+    for (StoredRecord record : records()) {
+      Origin origin = Origin.in(record).orElse(null);
+      long firstOffset =
+          Math.min(record.offset(), origin == null ? Long.MAX_VALUE : origin.offset());
+      if (origin != null
+          && here.spans(origin.offset())
+          && isOriginal(originals.at(origin.offset()), origin)) {
+        missing.remove(record.offset());
+      } else if (rules.deletes && firstOffset < here.start()) {
+        missing.remove(record.offset());
+        expired++;
+      }
+    }
+  }
+
+  private static boolean isOriginal(Optional<Entry> entry, Origin origin) {
+    return entry.flatMap(Entry::record).map(Origin::of).equals(Optional.of(origin));
+  }
+
+  private void dropReplaced(Map<UUID, Last> lastByKey) {
+    for (StoredRecord record : here.records(divergence.commonEnd())) {
+      Last last = record.key() == null ? null : lastByKey.get(keyOf(record));
+      if (last != null
+          && missing.contains(last.offset)
+          && Origin.in(record).isEmpty()
+          && isNewer(record, last)) {
+        missing.remove(last.offset);
+        replaced++;
       }
     }
   }
 
   /** A record at a lower offset may be a copy whose original the source has compacted. */
   private boolean isNewer(StoredRecord own, Last ofSource) {
-    return own.offset() >= Math.min(firstConflict, ofSource.offset)
+    return own.offset() >= Math.min(divergence.firstConflict(), ofSource.offset)
         || own.timestampMs() > ofSource.timestampMs;
   }
 
-  private OptionalLong origin(List<Header> headers) {
-    String prefix = rules.topicId + ":";
-    return headers.stream()
-        .filter(header -> header.name().equals(HEADER) && header.value() != null)
-        .map(header -> new String(header.value(), UTF_8))
-        .filter(text -> text.startsWith(prefix))
-        .map(text -> text.substring(prefix.length()))
-        .filter(offset -> offset.matches("[0-9]{1,18}"))
-        .mapToLong(Long::parseLong)
-        .findFirst();
+  /** A tombstone takes its key's earlier records with it, so a key that is here had none. */
+  private void findUnsureAtSource() {
+    if (missing.stream().findAny().isEmpty() || !mayHaveLostTombstones()) {
+      return;
+    }
+    for (StoredRecord record : records()) {
+      if (record.value() != null) {
+        unsureAtSource.add(record.offset());
+      }
+    }
+    keepKeysOfOneSide(source, unsureAtSource, here);
   }
 
-  /** The header with which a missing record must be sent. */
-  Header headerOf(StoredRecord record) {
-    return new Header(HEADER, (rules.topicId + ":" + record.offset()).getBytes(UTF_8));
+  private boolean mayHaveLostTombstones() {
+    if (here.start() > divergence.commonEnd()) {
+      return true; // Retention and DeleteRecords don't wait for delete.retention.ms.
+    }
+    long entries = 0;
+    for (Iterator<Entry> all = here.entries(divergence.commonEnd()); all.hasNext(); all.next()) {
+      entries++;
+    }
+    return entries < here.end() - divergence.commonEnd()
+        && rules.outlivesTombstones.test(Side.HERE);
+  }
+
+  /** Keeps the offsets of last values whose keys the other log lacks. */
+  private void keepKeysOfOneSide(CommittedLog log, OffsetSet offsets, CommittedLog other) {
+    withLastValues(
+        log,
+        offsets,
+        lastByKey -> {
+          for (StoredRecord record : other.records(0)) {
+            Last last = record.key() == null ? null : lastByKey.get(keyOf(record));
+            if (last != null) {
+              offsets.remove(last.offset);
+            }
+          }
+        });
+  }
+
+  /** Drops the offsets that their own log has replaced, and passes on the others in portions. */
+  private void withLastValues(
+      CommittedLog log, OffsetSet offsets, Consumer<Map<UUID, Last>> portions) {
+    OptionalLong next = offsets.stream().findFirst();
+    while (next.isPresent()) {
+      Map<UUID, Last> lastByKey = new HashMap<>();
+      Iterable<StoredRecord> records = log.records(next.getAsLong());
+      next = OptionalLong.empty();
+      for (StoredRecord record : records) {
+        if (record.key() == null) {
+          continue;
+        }
+        UUID key = keyOf(record);
+        Last earlier = lastByKey.remove(key);
+        if (earlier != null) {
+          offsets.remove(earlier.offset);
+        }
+        if (next.isEmpty() && offsets.contains(record.offset())) {
+          if (lastByKey.size() < rules.maxKeys) {
+            lastByKey.put(key, new Last(record.offset(), record.timestampMs()));
+          } else {
+            next = OptionalLong.of(record.offset());
+          }
+        }
+      }
+      if (!lastByKey.isEmpty()) {
+        portions.accept(lastByKey);
+      }
+    }
+  }
+
+  private static UUID keyOf(StoredRecord record) {
+    return UUID.nameUUIDFromBytes(record.key());
   }
 
   /** Reads the missing records from the source, in their order. */
   Iterable<StoredRecord> records() {
-    OptionalLong first = missing.stream().findFirst();
-    return first.isEmpty()
-        ? List.of()
-        : () ->
-            new Flattened<>(
-                source.records(first.getAsLong()).iterator(),
-                record ->
-                    missing.contains(record.offset())
-                        ? List.of(record).iterator()
-                        : Collections.emptyIterator());
+    return source.records(missing);
   }
 
   /** Of the missing records at the source. */
@@ -195,13 +220,52 @@ final class MissingRecords {
     return missing.stream().summaryStatistics();
   }
 
-  /** Up to here, an offset of the source means the same record in the copy. */
-  long commonEnd() {
-    return Math.max(commonEnd, here.start());
+  /** In place of those that have expired at the source. Each has the offset of the key's value. */
+  Iterable<StoredRecord> tombstones() {
+    return () ->
+        new Flattened<>(
+            here.records(deleted).iterator(), value -> List.of(tombstoneOf(value)).iterator());
   }
 
-  long endHere() {
-    return here.end();
+  private static StoredRecord tombstoneOf(StoredRecord value) {
+    return new StoredRecord(
+        value.topic(),
+        value.partition(),
+        value.offset(),
+        NO_TIMESTAMP,
+        value.key(),
+        null,
+        List.of());
+  }
+
+  long tombstoneCount() {
+    return deleted.stream().count();
+  }
+
+  /**
+   * The last values of the unsure keys that this side has. The source's values count as missing.
+   */
+  Iterable<StoredRecord> unsure(Side side) {
+    return side == Side.SOURCE ? source.records(unsureAtSource) : here.records(unsureHere);
+  }
+
+  long unsureCount() {
+    return unsureAtSource.stream().count() + unsureHere.stream().count();
+  }
+
+  /** The values of unsure keys no longer count as missing. */
+  void skipUnsure() {
+    unsureAtSource.stream().forEach(missing::remove);
+  }
+
+  /** Up to here, an offset of the source means the same record in the copy. */
+  long commonEnd() {
+    return Math.max(divergence.commonEnd(), here.start());
+  }
+
+  /** Up to where this side was compared. */
+  long end(Side side) {
+    return side == Side.SOURCE ? source.end() : here.end();
   }
 
   /** Records before the copy's start, of which it isn't known whether they were copied. */

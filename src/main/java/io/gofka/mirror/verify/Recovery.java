@@ -2,35 +2,31 @@ package io.gofka.mirror.verify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
-import io.gofka.client.Header;
-import io.gofka.client.NewRecord;
-import io.gofka.client.Topic;
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
-import io.gofka.common.Uuids;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.verify.MissingRecords.Rules;
 import io.gofka.mirror.verify.Verification.Side;
 import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.gofka.tools.admin.Tools;
-import io.smallrye.mutiny.Multi;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -43,7 +39,7 @@ public final class Recovery implements AutoCloseable {
   public static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private Stopped(String sentences) {
+    Stopped(String sentences) {
       super(sentences);
     }
   }
@@ -52,16 +48,46 @@ public final class Recovery implements AutoCloseable {
   public record Gap(TopicPartition partition, long firstOffset, long lastOffset, long records) {}
 
   /**
+   * A topic that both clusters have.
+   *
+   * @param id here
+   * @param completeAtMs monotonic: the copy had all of the source's tombstones then, and wasn't
+   *     promoted yet; empty if no such time is known
+   */
+  public record Promoted(UUID id, OptionalLong completeAtMs) {}
+
+  /** What to do if a key that only one cluster has may have been deleted in the other cluster. */
+  public enum UnsureKeys {
+    REFUSE,
+    /** Appends the source's values. */
+    APPEND,
+    /** Leaves the keys as they are here. */
+    SKIP
+  }
+
+  /**
+   * @param tombstones how many keys the source has deleted whose tombstones have expired there
    * @param notes sentences on the records that are left out, or may be outdated
    */
   public record Plan(
-      List<Gap> gaps, Map<String, Map<TopicPartition, Long>> groups, List<String> notes) {}
+      List<Gap> gaps,
+      Map<TopicPartition, Long> tombstones,
+      Map<String, Map<TopicPartition, Long>> groups,
+      List<String> notes) {
+    public boolean isEmpty() {
+      return gaps.isEmpty() && tombstones.isEmpty() && groups.isEmpty();
+    }
+  }
+
+  /** What {@link #carryOut} has done. */
+  public record Done(long records, int groups) {}
 
   /** About 25 MB. */
   private static final int MAX_KEYS = 200_000;
 
-  private static final int MAX_SEND_RECORDS = 2_000;
-  private static final long MAX_SEND_BYTES = 4 << 20;
+  private static final int MAX_LISTED_KEYS = 10_000;
+  private static final int MAX_KEYS_IN_REFUSAL = 5;
+  private static final int MAX_SHOWN_KEY_BYTES = 100;
   private static final long PAUSE_MS = 50;
 
   private final Gofka sourceClient;
@@ -69,7 +95,8 @@ public final class Recovery implements AutoCloseable {
   private final ClusterSide source;
   private final ClusterSide here;
   private final long maxWaitMs;
-  private final Map<String, UUID> topicIds = new HashMap<>();
+  private final RecoveryWriter writer;
+  private final Map<String, Promoted> topics = new TreeMap<>();
   private final Set<String> compacted = new TreeSet<>();
   private final Map<TopicPartition, MissingRecords> found = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -85,39 +112,52 @@ public final class Recovery implements AutoCloseable {
     this.source = new ClusterSide(Side.SOURCE, source);
     this.here = new ClusterSide(Side.HERE, here);
     this.maxWaitMs = maxWaitMs;
+    this.writer = new RecoveryWriter(here, this.here);
   }
 
   /**
-   * Reads all records of both sides, and changes nothing. Call it once.
-   *
-   * @param topics that both clusters have, with their ids here
+   * Makes this the only run that can append, until a later run does the same. Call it before {@link
+   * #plan}, unless the plan is only shown: records of an earlier run could arrive after the
+   * comparison.
    */
-  public Plan plan(Map<String, UUID> topics) {
-    topicIds.putAll(topics);
+  public void fenceEarlierRuns() {
+    writer.fenceEarlierRuns();
+  }
+
+  /** Reads all records of both sides, and changes nothing. Call it once. */
+  public Plan plan(Map<String, Promoted> chosen, UnsureKeys choice) {
+    topics.putAll(chosen);
     return reporting(
         () -> {
-          if (topicIds.containsKey(TopicImage.SCHEMAS)) {
+          if (topics.containsKey(TopicImage.SCHEMAS)) {
             requireAllSchemas();
           }
           topics.keySet().stream()
               .filter(topic -> !topic.equals(TopicImage.SCHEMAS))
-              .sorted()
               .forEach(this::compare);
+          settleUnsureKeys(choice);
           List<Gap> gaps = new ArrayList<>();
+          Map<TopicPartition, Long> tombstones = new TreeMap<>();
           found.forEach(
               (partition, missing) -> {
                 LongSummaryStatistics all = missing.offsets();
                 if (all.getCount() > 0) {
                   gaps.add(new Gap(partition, all.getMin(), all.getMax(), all.getCount()));
                 }
+                if (missing.tombstoneCount() > 0) {
+                  tombstones.put(partition, missing.tombstoneCount());
+                }
               });
-          return new Plan(gaps, missingOffsets(), List.copyOf(notes));
+          return new Plan(gaps, tombstones, missingOffsets(), List.copyOf(notes));
         });
   }
 
   /** Both registries may have given the same id to different schemas. */
   private void requireAllSchemas() {
-    MissingRecords missing = find(new TopicPartition(TopicImage.SCHEMAS, 0), false, false);
+    MissingRecords missing =
+        find(
+            new TopicPartition(TopicImage.SCHEMAS, 0),
+            new Rules(false, false, MAX_KEYS, any -> false));
     long schemas = 0;
     for (StoredRecord record : missing.records()) {
       boolean isSchema =
@@ -133,31 +173,36 @@ public final class Recovery implements AutoCloseable {
 
   private void compare(String topic) {
     int partitions = source.partitions(topic);
-    if (partitions > here.partitions(topic)) {
+    int partitionsHere = here.partitions(topic);
+    if (partitions > partitionsHere) {
       throw new Stopped(
           "%s has %s partitions at the source. Add the others here with `gofka topics add-partitions`."
               .formatted(topic, partitions));
     }
     String policy = here.setting(topic, "cleanup.policy").orElse("");
-    long tombstonesMs = Long.parseLong(here.setting(topic, "delete.retention.ms").orElse("0"));
-    if (policy.contains("compact")) {
+    boolean compacts = policy.contains("compact");
+    if (compacts) {
       compacted.add(topic);
     }
+    var rules =
+        new Rules(
+            compacts,
+            policy.contains("delete"),
+            MAX_KEYS,
+            compacts ? outlivesTombstones(topic) : any -> false);
     long expired = 0;
     long replaced = 0;
-    boolean outlivesTombstones = false;
     for (int i = 0; i < partitions; i++) {
       var partition = new TopicPartition(topic, i);
-      MissingRecords missing =
-          find(partition, compacted.contains(topic), policy.contains("delete"));
+      MissingRecords missing = find(partition, rules);
+      if (compacts && partitionsHere > partitions && changes(missing) > 0) {
+        throw new Stopped(
+            "The compacted %s has %s partitions here, and %s at the source, so a key's newer value may be in another partition. Leave the topic out with --exclude, and copy the values that you need with `gofka consume --json` and `gofka produce --json`."
+                .formatted(topic, partitionsHere, partitions));
+      }
       found.put(partition, missing);
       expired += missing.expired();
       replaced += missing.replaced();
-      Iterator<StoredRecord> records = missing.records().iterator();
-      outlivesTombstones |=
-          compacted.contains(topic)
-              && records.hasNext()
-              && Clock.SYSTEM.timestampMs() - records.next().timestampMs() > tombstonesMs;
     }
     if (replaced > 0) {
       notes.add(
@@ -168,26 +213,86 @@ public final class Recovery implements AutoCloseable {
           "%s: left out %s that retention has passed here, whether copied or not."
               .formatted(topic, Counts.of(expired, "record")));
     }
-    if (outlivesTombstones) {
-      notes.add(
-          "%s: the missing records are older than delete.retention.ms, so keys that were deleted here may come back."
-              .formatted(topic));
-    }
   }
 
-  private MissingRecords find(TopicPartition partition, boolean compacts, boolean deletes) {
-    String id = Uuids.toBase64(topicIds.get(partition.topic()));
+  private static long changes(MissingRecords missing) {
+    return missing.offsets().getCount() + missing.tombstoneCount();
+  }
+
+  /** The records' timestamps can't tell that, because producers choose them. */
+  private Predicate<Side> outlivesTombstones(String topic) {
+    OptionalLong completeAtMs = topics.get(topic).completeAtMs;
+    long atSourceMs = deleteRetentionMs(source, topic);
+    long hereMs = deleteRetentionMs(here, topic);
+    return side ->
+        completeAtMs.isEmpty()
+            || Clock.SYSTEM.nowMs() - completeAtMs.getAsLong()
+                >= (side == Side.SOURCE ? atSourceMs : hereMs);
+  }
+
+  private static long deleteRetentionMs(ClusterSide side, String topic) {
+    return Long.parseLong(side.setting(topic, "delete.retention.ms").orElse("0"));
+  }
+
+  private void settleUnsureKeys(UnsureKeys choice) {
+    long count = found.values().stream().mapToLong(MissingRecords::unsureCount).sum();
+    if (count == 0) {
+      return;
+    }
+    String keys = Counts.of(count, "key");
+    if (choice == UnsureKeys.REFUSE) {
+      throw new Stopped(
+          "For %s that only one cluster has, the other cluster may have had a tombstone that has expired: %s%s. `--unsure-keys skip` lists these keys, and leaves them as they are here. Or write tombstones here for the keys that are deleted, and recover the others with `--unsure-keys append`."
+              .formatted(
+                  keys,
+                  String.join("; ", unsureKeys(MAX_KEYS_IN_REFUSAL)),
+                  count > MAX_KEYS_IN_REFUSAL ? "; and more" : ""));
+    }
+    if (choice == UnsureKeys.SKIP) {
+      found.values().forEach(MissingRecords::skipUnsure);
+    }
+    notes.add(
+        "%s %s that only one cluster has, and that the other cluster may have deleted%s:"
+            .formatted(
+                choice == UnsureKeys.SKIP ? "Skipping" : "Keeping",
+                keys,
+                count > MAX_LISTED_KEYS ? "; the first " + Counts.text(MAX_LISTED_KEYS) : ""));
+    unsureKeys(MAX_LISTED_KEYS).forEach(key -> notes.add("  " + key));
+  }
+
+  private List<String> unsureKeys(int limit) {
+    List<String> keys = new ArrayList<>();
+    for (MissingRecords missing : found.values()) {
+      for (Side side : List.of(Side.SOURCE, Side.HERE)) {
+        for (StoredRecord record : missing.unsure(side)) {
+          byte[] key = record.key() == null ? new byte[0] : record.key();
+          keys.add(
+              "\"%s\" in %s-%s, offset %s %s"
+                  .formatted(
+                      new String(key, 0, Math.min(key.length, MAX_SHOWN_KEY_BYTES), UTF_8),
+                      record.topic(),
+                      record.partition(),
+                      record.offset(),
+                      side == Side.SOURCE ? "at the source" : "here"));
+          if (keys.size() == limit) {
+            return keys;
+          }
+        }
+      }
+    }
+    return keys;
+  }
+
+  private MissingRecords find(TopicPartition partition, Rules rules) {
     return new MissingRecords(
-        log(source, partition, "at the source"),
-        log(here, partition, "here"),
-        new MissingRecords.Rules(id, compacts, deletes, MAX_KEYS));
+        log(source, partition, "at the source"), log(here, partition, "here"), rules);
   }
 
   /** An open transaction would hide the records behind it, also those of an earlier recovery. */
   private CommittedLog log(ClusterSide side, TopicPartition partition, String where) {
-    long end = side.end(partition, false);
+    long highWatermark = side.end(partition, false);
     long deadlineMs = Clock.SYSTEM.nowMs() + maxWaitMs;
-    while (side.end(partition, true) < end) {
+    while (side.end(partition, true) < highWatermark) {
       if (Clock.SYSTEM.nowMs() >= deadlineMs) {
         throw new Stopped(
             "%s has an open transaction %s. Wait for its end, or see `gofka transactions` there."
@@ -195,6 +300,7 @@ public final class Recovery implements AutoCloseable {
       }
       side.pause(PAUSE_MS);
     }
+    long end = side.end(partition, true); // With the markers that this has waited for.
     return new CommittedLog(side.start(partition), end, from -> side.entries(partition, from, end));
   }
 
@@ -240,77 +346,61 @@ public final class Recovery implements AutoCloseable {
     return all;
   }
 
-  /** Sends the records, and commits the offsets. */
-  public void carryOut(Plan plan) {
-    for (Gap gap : plan.gaps) {
-      long sent = reporting(() -> send(gap.partition, found.get(gap.partition)));
-      if (sent != gap.records) {
-        throw new Stopped(
-            "%s has changed at the source meanwhile. Run the command again."
-                .formatted(gap.partition));
-      }
-    }
-    plan.groups.forEach(this::commit);
+  /** Appends the records, and commits the offsets. */
+  public Done carryOut(Plan plan) {
+    return reporting(
+        () -> {
+          long records = found.keySet().stream().mapToLong(this::append).sum();
+          // A group may have begun to consume since the plan was made.
+          Map<String, Map<TopicPartition, Long>> groups = missingOffsets();
+          groups.keySet().retainAll(plan.groups.keySet());
+          groups.forEach(this::commit);
+          found.keySet().forEach(this::requireUnchangedSource);
+          return new Done(records, groups.size());
+        });
   }
 
-  /** In a compacted topic, a value that was written after the comparison would be overwritten. */
-  private long send(TopicPartition partition, MissingRecords missing) {
-    boolean isCompacted = compacted.contains(partition.topic());
-    if (isCompacted && here.end(partition, false) != missing.endHere()) {
+  private long append(TopicPartition partition) {
+    MissingRecords missing = found.get(partition);
+    if (missing.tombstoneCount() > 0) {
+      requireUnchangedSource(partition); // A key also vanishes if its new value is beyond the end.
+    }
+    Iterator<StoredRecord> records =
+        new Flattened<>(
+            List.of(missing.tombstones(), missing.records()).iterator(), Iterable::iterator);
+    long appended =
+        compacted.contains(partition.topic())
+            ? writer.appendAt(partition, missing.end(Side.HERE), records)
+            : writer.append(records);
+    if (appended != changes(missing)) {
       throw new Stopped(
-          "%s is compacted, and has new records. Stop its producers, and run the command again."
+          "%s was compacted after the comparison. Run the command again.".formatted(partition));
+    }
+    return appended;
+  }
+
+  private void requireUnchangedSource(TopicPartition partition) {
+    if (source.end(partition, false) > found.get(partition).end(Side.SOURCE)) {
+      throw new Stopped(
+          "%s has new records at the source. Stop its producers there, and run the command again."
               .formatted(partition));
     }
-    Topic<byte[], byte[]> topic = Topic.of(partition.topic(), Codec.bytes(), Codec.bytes());
-    long sent = 0;
-    for (Iterator<StoredRecord> all = missing.records().iterator(); all.hasNext(); ) {
-      List<NewRecord> some = new ArrayList<>();
-      long bytes = 0;
-      while (all.hasNext() && some.size() < MAX_SEND_RECORDS && bytes < MAX_SEND_BYTES) {
-        StoredRecord record = all.next();
-        NewRecord copy =
-            topic
-                .record(record.key(), record.value())
-                .headers(record.headers())
-                .headers(List.of(missing.headerOf(record)))
-                .partition(partition.partition());
-        some.add(
-            record.timestampMs() < 0
-                ? copy
-                : copy.timestamp(Instant.ofEpochMilli(record.timestampMs())));
-        bytes += sizeOf(record.key()) + sizeOf(record.value());
-        bytes += record.headers().stream().map(Header::value).mapToLong(Recovery::sizeOf).sum();
-      }
-      var answers = hereClient.sendAll(Multi.createFrom().iterable(some));
-      long lastOffset = answers.collect().last().await().indefinitely().offset();
-      sent += some.size();
-      if (isCompacted && lastOffset >= missing.endHere() + sent) {
-        throw new Stopped(
-            "A producer has written to the compacted %s meanwhile. Check whether its values at the offsets %s to %s were overwritten. Then stop it, and run the command again."
-                .formatted(partition, missing.endHere(), lastOffset));
-      }
-    }
-    return sent;
-  }
-
-  private static long sizeOf(byte[] bytes) {
-    return bytes == null ? 0 : bytes.length;
   }
 
   private void commit(String group, Map<TopicPartition, Long> offsets) {
-    Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
+    Map<String, OffsetCommitRequestTopic> byName = new TreeMap<>();
     offsets.forEach(
         (at, offset) ->
-            topics
+            byName
                 .computeIfAbsent(
                     at.topic(),
-                    name -> new OffsetCommitRequestTopic().topicId(topicIds.get(name)).name(name))
+                    name -> new OffsetCommitRequestTopic().topicId(topics.get(name).id).name(name))
                 .partitions()
                 .add(
                     new OffsetCommitRequestPartition()
                         .partitionIndex(at.partition())
                         .committedOffset(offset)));
-    var request = new OffsetCommitRequest().groupId(group).topics(List.copyOf(topics.values()));
+    var request = new OffsetCommitRequest().groupId(group).topics(List.copyOf(byName.values()));
     Tools.of(hereClient).groups().commitOffsets(request).await().indefinitely();
   }
 

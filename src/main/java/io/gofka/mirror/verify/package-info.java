@@ -7,6 +7,7 @@
  * KeyComparison} compares each key's last committed value, because each side compacts on its own.
  *
  * <p>After a forced promotion, {@code MissingRecords} finds the records that only the source has,
- * and {@link io.gofka.mirror.verify.Recovery} appends them here.
+ * from the {@code Divergence} of the two logs. {@link io.gofka.mirror.verify.Recovery} plans their
+ * copy, and {@code RecoveryWriter} appends them here, each with its {@code Origin}.
  */
 package io.gofka.mirror.verify;

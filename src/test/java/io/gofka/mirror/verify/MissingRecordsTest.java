@@ -2,24 +2,30 @@ package io.gofka.mirror.verify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Header;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.mirror.verify.CommittedLog.Entry;
 import io.gofka.mirror.verify.MissingRecords.Rules;
+import io.gofka.mirror.verify.Verification.Side;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The judge is a model that knows where the promotion was. */
 class MissingRecordsTest {
-  private static final Rules PLAIN = new Rules("id", false, true, 2);
-  private static final Rules COMPACTED = new Rules("id", true, false, 2);
+  private static final Rules PLAIN = new Rules(false, true, 2, any -> false);
+  private static final Rules COMPACTED = new Rules(true, false, 2, any -> false);
+  private static final Rules EXPIRING = new Rules(true, false, 2, any -> true);
 
   private long clockMs;
 
@@ -35,7 +41,7 @@ class MissingRecordsTest {
           isTransactional,
           clockMs++,
           key.getBytes(UTF_8),
-          value.getBytes(UTF_8),
+          value == null ? null : value.getBytes(UTF_8),
           List.of());
     }
 
@@ -50,18 +56,35 @@ class MissingRecordsTest {
       entries.add(new Entry(end++, producerId, isTransactional, Optional.of(record)));
     }
 
+    void recover(StoredRecord record) {
+      List<Header> headers = new ArrayList<>(record.headers());
+      headers.add(Origin.of(record).header());
+      append(200, false, record.timestampMs(), record.key(), record.value(), headers);
+    }
+
+    void recoverFrom(Log source, Rules rules) {
+      var missing = new MissingRecords(source.view(), view(), rules);
+      missing.skipUnsure();
+      missing.tombstones().forEach(this::recover);
+      missing.records().forEach(this::recover);
+    }
+
     void addMarker(long producerId) {
       entries.add(new Entry(end++, producerId, true, Optional.empty()));
     }
 
     /** Producer 0 of the three has no transactions. All transactions are committed. */
     void write(Random random, long firstProducerId, int count) {
+      write(random, firstProducerId, count, () -> "v" + clockMs);
+    }
+
+    void write(Random random, long firstProducerId, int count, Supplier<String> values) {
       for (int i = 0; i < count; i++) {
         int producer = random.nextInt(3);
         if (producer > 0 && random.nextInt(3) == 0) {
           addMarker(firstProducerId + producer);
         } else {
-          add(firstProducerId + producer, producer > 0, "k" + random.nextInt(8), "v" + clockMs);
+          add(firstProducerId + producer, producer > 0, "k" + random.nextInt(8), values.get());
         }
       }
       addMarker(firstProducerId + 1);
@@ -100,6 +123,12 @@ class MissingRecordsTest {
                   .isPresent());
     }
 
+    void expireTombstonesBefore(long offset) {
+      compactBefore(offset);
+      entries.removeIf(
+          it -> it.offset() < offset && it.record().filter(one -> one.value() == null).isPresent());
+    }
+
     List<StoredRecord> records() {
       return entries.stream().flatMap(it -> it.record().stream()).toList();
     }
@@ -123,7 +152,10 @@ class MissingRecordsTest {
 
   private static Map<String, String> table(List<StoredRecord> records) {
     Map<String, String> table = new TreeMap<>();
-    records.forEach(it -> table.put(key(it), new String(it.value(), UTF_8)));
+    records.forEach(
+        it ->
+            table.compute(
+                key(it), (key, old) -> it.value() == null ? null : new String(it.value(), UTF_8)));
     return table;
   }
 
@@ -149,13 +181,7 @@ class MissingRecordsTest {
         var missing = new MissingRecords(source.view(), here.view(), rules);
         for (StoredRecord record : missing.records()) {
           if (run == 2 || random.nextBoolean()) {
-            here.append(
-                200,
-                false,
-                record.timestampMs(),
-                record.key(),
-                record.value(),
-                List.of(missing.headerOf(record)));
+            here.recover(record);
           }
         }
       }
@@ -203,15 +229,128 @@ class MissingRecordsTest {
   }
 
   @Test
-  void headersOfAnEarlierFailoverHideNoRecord() {
-    var source = new Log();
-    source.add(0, false, "k", "uncopied");
-    var here = new Log();
-    var earlier = new Header(MissingRecords.HEADER, "other:0".getBytes(UTF_8));
-    here.append(100, false, 1, null, null, List.of(earlier));
+  void everyKeyGetsItsLastValueOrIsNamedAsUnsure() {
+    int recoveredDeletions = 0;
+    int unsureKeys = 0;
+    for (int seed = 0; seed < 5_000; seed++) {
+      var random = new Random(seed);
+      Supplier<String> values = () -> random.nextInt(3) == 0 ? null : "v" + clockMs;
+      var source = new Log();
+      source.write(random, 0, random.nextInt(30), values);
+      Log here = source.promotedAt(random.nextLong(source.end + 1));
+      int copied = here.records().size();
+      here.write(random, 100, random.nextInt(10), values);
+      List<StoredRecord> history = new ArrayList<>(source.records());
+      history.addAll(here.records().subList(copied, here.records().size()));
+      source.expireTombstonesBefore(random.nextLong(source.end + 1));
+      here.expireTombstonesBefore(random.nextLong(here.end + 1));
+      Map<String, String> before = table(here.records());
 
-    assertEquals(
-        List.of("uncopied"),
-        values(new MissingRecords(source.view(), here.view(), PLAIN).records()));
+      var missing = new MissingRecords(source.view(), here.view(), EXPIRING);
+      here.recoverFrom(source, EXPIRING);
+
+      Map<String, String> wanted = table(history);
+      for (Side side : Side.values()) {
+        missing.unsure(side).forEach(it -> wanted.compute(key(it), (key, any) -> before.get(key)));
+      }
+      assertEquals(wanted, table(here.records()), "seed " + seed);
+      long end = here.end;
+      here.recoverFrom(source, EXPIRING);
+      assertEquals(end, here.end, "a second run appends nothing, seed " + seed);
+      recoveredDeletions += missing.tombstoneCount() > 0 ? 1 : 0;
+      unsureKeys += missing.unsureCount() > 0 ? 1 : 0;
+    }
+    assertTrue(recoveredDeletions > 0 && unsureKeys > 0);
+  }
+
+  @Test
+  void noKeyIsUnsureUnlessATombstoneCanHaveExpired() {
+    var source = new Log();
+    source.add(0, false, "kept", "copied");
+    Log here = source.promotedAt(1);
+    source.add(0, false, "kept", "uncopied");
+    source.add(0, false, "new", "uncopied");
+    here.add(100, false, "own", "first");
+    here.add(100, false, "own", "second");
+    assertEquals(0, new MissingRecords(source.view(), here.view(), EXPIRING).unsureCount());
+
+    here.compactBefore(here.end);
+
+    assertEquals(0, new MissingRecords(source.view(), here.view(), COMPACTED).unsureCount());
+    var missing = new MissingRecords(source.view(), here.view(), EXPIRING);
+    assertEquals(1, missing.unsureCount());
+    assertEquals("new", key(missing.unsure(Side.SOURCE).iterator().next()));
+  }
+
+  @Test
+  void recoveredKeyThatTheSourceHasDeletedSinceIsUnsure() {
+    var source = new Log();
+    source.add(0, false, "a", "uncopied");
+    source.add(0, false, "b", "uncopied");
+    var here = new Log();
+    here.add(100, false, "own", "new");
+    here.recoverFrom(source, EXPIRING);
+    source.add(0, false, "b", null);
+    source.expireTombstonesBefore(source.end);
+
+    var missing = new MissingRecords(source.view(), here.view(), EXPIRING);
+
+    assertEquals("b", key(missing.unsure(Side.HERE).iterator().next()));
+  }
+
+  @Test
+  void runsInBothDirectionsGiveEachSideEachRecordOnce() {
+    for (int seed = 0; seed < 1_000; seed++) {
+      var random = new Random(seed);
+      var old = new Log();
+      old.write(random, 0, random.nextInt(30));
+      Log standby = old.promotedAt(random.nextLong(old.end + 1));
+      standby.write(random, 100, random.nextInt(10));
+      Set<String> all = new TreeSet<>(values(old.records()));
+      all.addAll(values(standby.records()));
+
+      boolean isOldFirst = random.nextBoolean();
+      for (int run = 0; run < 4; run++) {
+        if (isOldFirst == (run % 2 == 0)) {
+          old.recoverFrom(standby, PLAIN);
+        } else {
+          standby.recoverFrom(old, PLAIN);
+        }
+      }
+
+      for (Log log : List.of(old, standby)) {
+        assertEquals(
+            List.copyOf(all), values(log.records()).stream().sorted().toList(), "seed " + seed);
+      }
+    }
+  }
+
+  @Test
+  void recordFromAnotherSourceHidesNoRecordAtTheSameOffset() {
+    var other = new Log();
+    other.add(0, false, "k", "same");
+    var source = new Log();
+    source.add(0, false, "k", "same");
+    var here = new Log();
+
+    here.recoverFrom(other, PLAIN);
+    here.recoverFrom(source, PLAIN);
+
+    assertEquals(List.of("same", "same"), values(here.records()));
+  }
+
+  @Test
+  void valueThatAnApplicationWroteWithARecoveredRecordsHeadersIsNewer() {
+    var source = new Log();
+    source.add(0, false, "k", "first");
+    var here = new Log();
+    here.recoverFrom(source, COMPACTED);
+    StoredRecord read = here.records().get(0);
+    here.append(100, false, clockMs++, read.key(), "derived".getBytes(UTF_8), read.headers());
+    source.add(0, false, "k", "second");
+
+    here.recoverFrom(source, COMPACTED);
+
+    assertEquals(Map.of("k", "derived"), table(here.records()));
   }
 }

@@ -90,6 +90,9 @@ class BackupSimulationTest {
       random = fixture.random;
       fixture.hasOneClock = seed % 3 != 2;
       fixture.keepMs = OptionalLong.of(seed % 2 == 0 ? DAY_MS : KEEP_MS);
+      if (seed % 5 == 1) {
+        cluster.deleteRetentionMs = 0;
+      }
     }
 
     void run() {

@@ -19,6 +19,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -102,6 +103,85 @@ class BackupTest {
     assertEquals(
         plain.lastStableOffset(),
         point.topic("plain").orElseThrow().partitions().get(0).endOffset());
+  }
+
+  @Test
+  void deletedRecordsThatAreBackInTheClusterAreInTheNextPoint() {
+    roundWithNewRecords();
+    plain.deleteBefore(plain.logEndOffset());
+    roundWithNewRecords();
+    plain.bringBackDeletedRecords();
+
+    assertTrue(fixture.round().point().warnings().get(0).startsWith("plain-0 was copied again"));
+    assertEquals(crcs(plain.batches()), crcs(restoredBatches(PLAIN)));
+    assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  @Test
+  void pointHasNoLostRecordsThoughCompactionHidesTheLoss() {
+    var name = new TopicPartition("table", 1);
+    SimulatedSource table = cluster.log(name);
+    IntStream.range(0, 10).forEach(i -> table.produce(false));
+    table.endTransactions();
+    var unused = fixture.round();
+    table.truncate();
+    table.leap(20);
+    table.endTransactions();
+    unused = fixture.round();
+
+    assertEquals(crcs(table.batches()), crcs(restoredBatches(name)));
+    assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  /** With {@code delete.retention.ms=0}, and too long for one fetch. */
+  private SimulatedSource longCompactedLog(TopicPartition name) {
+    cluster.deleteRetentionMs = 0;
+    cluster.maxFetchBytes = 400;
+    SimulatedSource table = cluster.log(name);
+    IntStream.range(0, 100).forEach(i -> table.produce(false));
+    table.endTransactions();
+    table.compact(cluster.timestampMs(), 0);
+    return table;
+  }
+
+  @Test
+  void copyThatTakesLongerThanTheDeleteRetentionIsConfirmedByASecondPass() {
+    var name = new TopicPartition("table", 1);
+    SimulatedSource table = longCompactedLog(name);
+
+    assertEquals(List.of(), fixture.round().point().problems());
+    assertEquals(crcs(table.batches()), crcs(restoredBatches(name)));
+    assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  @Test
+  void copyThatNoPassConfirmsIsIncompleteAndIsNotContinued() {
+    var name = new TopicPartition("table", 1);
+    SimulatedSource table = longCompactedLog(name);
+    cluster.beforeFetch =
+        from -> {
+          if (from.partition().equals(name) && from.offset() == 0) {
+            IntStream.range(0, 30).forEach(i -> table.produce(false));
+            table.endTransactions();
+            table.compact(cluster.timestampMs(), 0);
+          }
+        };
+    assertTrue(fixture.round().point().problems().get(0).contains("copied again in vain"));
+
+    cluster.beforeFetch = from -> {};
+    table.compact(cluster.timestampMs(), 0);
+    assertEquals(List.of(), fixture.round().point().problems());
+    assertEquals(crcs(table.batches()), crcs(restoredBatches(name)));
+  }
+
+  private List<RecordBatch> restoredBatches(TopicPartition name) {
+    SimulatedTarget target = fixture.target();
+    fixture.restore(target, EVERYTHING);
+    return target.topics.get(name.topic()).logs.get(name.partition()).batches;
+  }
+
+  private static List<Long> crcs(List<RecordBatch> batches) {
+    return batches.stream().map(RecordBatch::crc).toList();
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,7 +44,6 @@ import java.util.stream.Collectors;
 final class SimulatedCluster implements BackupSource, SourceLogs {
   static final String ID = "simulated";
   static final String GROUP = "billing";
-  static final long DELETE_RETENTION_MS = 3_600_000;
 
   /** Ends a command as kill -9 does. */
   static final class Killed extends Error {
@@ -59,11 +59,14 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   final Set<String> forbidden = new HashSet<>();
   final Set<String> restoring = new HashSet<>();
   Runnable afterReadingGroups = () -> {};
+  Consumer<SessionFetcher.From> beforeFetch = from -> {};
   long retentionMs = 604_800_000;
 
   /** By how much the clock of the command's machine is ahead. */
   long clockErrorMs;
 
+  long deleteRetentionMs = 3_600_000;
+  int maxFetchBytes = Integer.MAX_VALUE;
   boolean isFaulty;
   boolean isBusy;
 
@@ -100,7 +103,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
       log.deleteRecords();
     } else if (dice < 20 && topic.equals("table")) {
       log.settle();
-      log.compact(trueTimestampMs(), DELETE_RETENTION_MS);
+      log.compact(trueTimestampMs(), deleteRetentionMs);
     } else if (dice < 8 && topic.equals("lossy")) {
       log.truncate();
     } else if (dice == 8 && topic.equals("lossy")) {
@@ -244,7 +247,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
                       "retention.ms",
                       "" + retentionMs,
                       "delete.retention.ms",
-                      "" + DELETE_RETENTION_MS,
+                      "" + deleteRetentionMs,
                       "flush.ms",
                       "5"),
                   Set.of());
@@ -296,7 +299,8 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   }
 
   private PartitionData fetch(int nodeId, Purpose purpose, SessionFetcher.From from) {
-    int limit = purpose == Purpose.RECORDS && fails(2) ? random.nextInt(600) : Integer.MAX_VALUE;
+    beforeFetch.accept(from);
+    int limit = purpose == Purpose.RECORDS && fails(2) ? random.nextInt(600) : maxFetchBytes;
     var got =
         log(from.partition())
             .fetch(

@@ -141,7 +141,7 @@ class WrongClockTest {
     table.endTransactions();
     for (int cleaning = 0; cleaning < 2; cleaning++) {
       table.settle();
-      table.compact(cluster.trueTimestampMs(), SimulatedCluster.DELETE_RETENTION_MS);
+      table.compact(cluster.trueTimestampMs(), cluster.deleteRetentionMs);
       cluster.pass(HOUR_MS);
     }
     cluster.clockErrorMs = -2 * HOUR_MS - 60_000;

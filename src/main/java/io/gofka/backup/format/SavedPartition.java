@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 /**
  * A partition in a point.
  *
- * @param completeAtMs wall clock: when the copy began, or last had all records; 0 if unknown
+ * @param completeAtMs wall clock: when the copy began, or last had all records; 0 if unknown, and
+ *     -1 if the copy may lack deletions
  * @param lastBatch what the next round compares with the cluster's log
  * @param marks ascending. Pieces in packs before the first mark don't belong to the partition.
  */
@@ -24,6 +25,8 @@ public record SavedPartition(
    * With fewer marks, points are smaller, and packs stay longer after their records are deleted.
    */
   static final int MAX_MARKS = 12;
+
+  private static final long DOUBTED = -1;
 
   /** The batches from {@code offset} on are in the pack with this number, and in later packs. */
   public record Mark(long number, long offset) {}
@@ -51,6 +54,15 @@ public record SavedPartition(
   public SavedPartition endingWith(BatchHeader batch) {
     return new SavedPartition(
         startOffset, batch.lastOffset() + 1, completeAtMs, Optional.of(batch), marks);
+  }
+
+  /** For an incomplete point. No round continues such a copy. */
+  public SavedPartition doubted() {
+    return completeAt(DOUBTED);
+  }
+
+  public boolean mayLackDeletions() {
+    return completeAtMs == DOUBTED;
   }
 
   public SavedPartition completeAt(long timestampMs) {

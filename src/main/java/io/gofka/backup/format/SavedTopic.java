@@ -35,7 +35,8 @@ public record SavedTopic(
 
   /** For a clock that has gone back, and so can't tell for how long the copy has been behind. */
   public SavedTopic withoutCompletionTimes() {
-    var unknown = partitions.stream().map(partition -> partition.completeAt(0)).toList();
+    var unknown =
+        partitions.stream().map(it -> it.mayLackDeletions() ? it : it.completeAt(0)).toList();
     return new SavedTopic(name, id, replicas, problem, settings, chain, unknown);
   }
 

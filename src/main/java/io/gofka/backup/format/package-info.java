@@ -66,7 +66,8 @@
  *   list     partitions, by their index
  *     int64    start offset; it may lie inside a batch
  *     int64    end offset
- *     int64    when the copy began, or last had all records of the partition; 0 if unknown
+ *     int64    when the copy began, or last had all records of the partition; 0 if unknown;
+ *              -1 in an incomplete topic if the copy may lack deletions and must not be continued
  *     bool     whether the header of the last batch follows: int64 base offset, int64 last offset,
  *              int64 producer id, int16 producer epoch, int32 base sequence, int64 CRC
  *     list     marks, ascending: int64 NUMBER, int64 offset

@@ -28,13 +28,19 @@ import java.util.function.Consumer;
  * log. Confined to one thread, without I/O.
  */
 final class PartitionCopy {
-  private static final int MAX_RESTARTS = 2;
+  private static final int MAX_RESTARTS = 3;
+  private static final String MISSED_DELETIONS =
+      "The copy was behind for longer than delete.retention.ms, and may have missed a tombstone or the end of a transaction.";
 
   private final TopicIdPartition id;
   private final TopicCopy.Cleaning cleaning;
   private final Clock clock;
   private final Consumer<String> onWarning;
   private final List<Piece> unpacked = new ArrayList<>();
+  private final CopyPasses passes = new CopyPasses();
+
+  /** What the round continues. */
+  private SavedPartition earlier;
 
   private SavedPartition saved;
   private MirroredPartition rules;
@@ -59,10 +65,11 @@ final class PartitionCopy {
     this.cleaning = cleaning;
     this.clock = clock;
     this.onWarning = onWarning;
-    begin(earlier);
+    begin(earlier.mayLackDeletions() ? SavedPartition.empty(0, clock.timestampMs()) : earlier);
   }
 
   private void begin(SavedPartition from) {
+    earlier = from;
     saved = from;
     firstOffset = from.endOffset();
     beganAtMs = clock.timestampMs();
@@ -82,8 +89,7 @@ final class PartitionCopy {
     while (!hasEnded()) {
       CopyStep step = rules.next(clock.nowMs()).orElse(null);
       if (step instanceof CopyStep.Fetch && hasAll()) {
-        isDone = true;
-        saved = saved.completeAt(beganAtMs);
+        finish();
       } else if (step == null || step instanceof CopyStep.AtSource) {
         return Optional.ofNullable(step).map(due -> new PendingStep(id, 0, rules, due, clock));
       } else {
@@ -103,23 +109,39 @@ final class PartitionCopy {
         && (cleaning.isCompacted() ? lag.isCaughtUp() : lag.completeAtMs().isPresent());
   }
 
+  private void finish() {
+    if (rules.sourceStartOffset() < earlier.startOffset()) {
+      restart("The cluster has records again that were deleted before the last point.");
+    } else if (passes.mayLackDeletions()) {
+      restart(MISSED_DELETIONS);
+    } else {
+      isDone = true;
+      saved = saved.completeAt(beganAtMs);
+    }
+  }
+
+  /**
+   * Without its last batch in the cluster, the earlier point may be of a log that the cluster has
+   * lost since. That happens at most once for each compaction, and is usually harmless.
+   */
+  private boolean isEarlierPointUnchecked() {
+    return earlier.lastBatch().isPresent() && earlier.lastBatch().equals(rules.uncomparedBatch());
+  }
+
   private void carryOut(CopyStep step) {
     if (step instanceof CopyStep.FindEnd) {
       rules.onLocalLog(
           saved.startOffset(), saved.startOffset(), saved.endOffset(), saved.lastBatch());
+    } else if (step instanceof Append && isEarlierPointUnchecked()) {
+      beginAgain();
     } else if (step instanceof Append append) {
-      append(
-          new Piece(
-              id.partition(),
-              append.logEndOffset(),
-              Unpooled.wrappedBuffer(ByteBufUtil.getBytes(append.records()))));
+      append(piece(append));
       rules.onDone();
     } else if (step instanceof MoveStart move) {
       moveStart(move);
       rules.onDone();
-    } else if (step instanceof CopyStep.ReportUnsure) {
-      restart(
-          "The copy was behind for longer than delete.retention.ms, and may have missed a tombstone or the end of a transaction.");
+    } else if (step instanceof CopyStep.ReportUnsure report) {
+      doubt(report.next());
     } else if (step instanceof Stop stop && stop.reason() == StopReason.DIVERGED) {
       restart("The cluster has lost records that earlier points have.");
     } else {
@@ -127,9 +149,27 @@ final class PartitionCopy {
     }
   }
 
+  /** A copy from the start goes on to the end, so that the next pass can confirm it. */
+  private void doubt(Append append) {
+    if (earlier.startOffset() < earlier.endOffset()) {
+      restart(MISSED_DELETIONS);
+    } else {
+      passes.onDoubted(append.logEndOffset(), piece(append).batches());
+      rules.onDone();
+    }
+  }
+
+  private Piece piece(Append append) {
+    return new Piece(
+        id.partition(),
+        append.logEndOffset(),
+        Unpooled.wrappedBuffer(ByteBufUtil.getBytes(append.records())));
+  }
+
   private void append(Piece piece) {
     List<RecordBatch> batches = piece.batches();
     saved = saved.endingWith(BatchHeader.of(batches.get(batches.size() - 1)));
+    passes.onCopied(batches);
     unpacked.add(piece);
     unpackedBytes += piece.records().readableBytes();
     copiedBytes += piece.records().readableBytes();
@@ -156,6 +196,11 @@ final class PartitionCopy {
       return;
     }
     onWarning.accept(id.topicPartition() + " was copied again from its start. " + why);
+    beginAgain();
+  }
+
+  private void beginAgain() {
+    passes.onNextPass();
     var unused = takeUnpacked();
     begin(SavedPartition.empty(0, clock.timestampMs()));
   }
@@ -201,7 +246,7 @@ final class PartitionCopy {
 
   /** Describes the packs only while no piece is unpacked. */
   SavedPartition saved() {
-    return saved;
+    return passes.mayLackDeletions() ? saved.doubted() : saved;
   }
 
   TopicPartition name() {

@@ -3,7 +3,7 @@
  * {@code Copier} fetches with the mirrors' {@link io.gofka.mirror.copy.SourceSteps}. The mirrors'
  * {@link io.gofka.mirror.copy.MirroredPartition} decides each step, and {@code PartitionCopy}
  * stands in for the local log. Where a mirror would stop, a backup copies the partition again,
- * because the earlier points keep the earlier records. {@code TopicCopy} collects the batches into
- * packs.
+ * because the earlier points keep the earlier records. {@code CopyPasses} compares such copies.
+ * {@code TopicCopy} collects the batches into packs.
  */
 package io.gofka.backup.run;

@@ -89,6 +89,7 @@ public final class MirroredPartition {
   private BatchHeader appended;
 
   private Overlap overlap = Overlap.UNCHECKED;
+  private Optional<BatchHeader> uncomparedBatch = Optional.empty();
 
   /** The source's start, if this leader has said that it lies beyond the local end; otherwise 0. */
   private long resumeOffset;
@@ -318,6 +319,9 @@ public final class MirroredPartition {
 
   private void compare(BatchHeader local, List<RecordBatch> batches, long nowMs) {
     RecordBatch first = batches.get(0);
+    if (first.baseOffset() > local.lastOffset()) {
+      uncomparedBatch = Optional.of(local);
+    }
     if (first.baseOffset() > local.lastOffset()
         || SourceBatches.isSame(local, first, isCompacted)) {
       copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList(), nowMs);
@@ -491,6 +495,16 @@ public final class MirroredPartition {
   int appendingBytes() {
     CopyStep step = inFlight instanceof ReportUnsure report ? report.next() : inFlight;
     return step instanceof Append append ? append.records().readableBytes() : 0;
+  }
+
+  /** The last local batch that wasn't compared, because the source's cleaner had removed it. */
+  public Optional<BatchHeader> uncomparedBatch() {
+    return uncomparedBatch;
+  }
+
+  /** As in the source's last answer; 0 before the first answer. */
+  public long sourceStartOffset() {
+    return source.logStartOffset();
   }
 
   public CopyLag lag() {

@@ -233,6 +233,13 @@ public final class SimulatedSource {
     log.removeIf(batch -> batch.nextOffset() <= start);
   }
 
+  /** As when the disks go back to a time before the deletions. */
+  public void bringBackDeletedRecords() {
+    start = 0;
+    log.clear();
+    log.addAll(written);
+  }
+
   /** Deletes the topic, and creates one of the same name. */
   public void recreate() {
     log.clear();

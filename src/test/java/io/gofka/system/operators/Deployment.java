@@ -34,6 +34,10 @@ final class Deployment implements AutoCloseable {
   final Site main;
   final Site source;
   final Site staging;
+
+  /** Gets the points of the backup. */
+  final Site restored;
+
   final SortedMap<String, TopicModel> topics = new TreeMap<>();
 
   /** The folders to which a second cluster may have uploaded. */
@@ -54,6 +58,7 @@ final class Deployment implements AutoCloseable {
     main = new Site(server, settings("operators", prefix), setup.nodes());
     source = new Site(server, settings("operators-source", prefix), 1);
     staging = new Site(server, settings("operators-staging", prefix), 1);
+    restored = new Site(server, settings("operators-restored", prefix), 1);
   }
 
   static String help(String command) {
@@ -116,7 +121,7 @@ final class Deployment implements AutoCloseable {
   /** Ends the processes, and leaves their disks and logs for a look at a failure. */
   @Override
   public void close() {
-    List.of(main, source, staging).forEach(site -> site.end(Ending.KILL));
+    List.of(main, source, staging, restored).forEach(site -> site.end(Ending.KILL));
     bucket.close();
   }
 }

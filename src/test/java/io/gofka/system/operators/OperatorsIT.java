@@ -64,6 +64,12 @@ class OperatorsIT {
     return replay("src/test/resources/io/gofka/system/operators/outdated-export.txt");
   }
 
+  @TestFactory
+  @InLongRuns
+  DynamicTest backupFollowsAClusterWhoseDisksGoBack() {
+    return replay("src/test/resources/io/gofka/system/operators/backup-after-rollback.txt");
+  }
+
   private DynamicTest replay(String file) {
     return DynamicTest.dynamicTest(
         file, () -> check(file, Scenario.parse(Files.readString(Path.of(file)))));

@@ -120,7 +120,10 @@ final class ScenarioGenerator {
     while (generator.steps.size() < LEAST_STEPS) {
       generator.addTask();
     }
-    return Disasters.addTo(new Scenario(generator.setup, generator.steps), generator.random);
+    Scenario scenario =
+        Disasters.addTo(new Scenario(generator.setup, generator.steps), generator.random);
+    // With numbers of their own, the backups change no other step of a seed.
+    return BackupPlaces.addTo(scenario, new Random(new Random(~seed).nextLong()));
   }
 
   private void addTask() {

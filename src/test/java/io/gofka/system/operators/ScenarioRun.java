@@ -29,6 +29,7 @@ final class ScenarioRun {
   private final BucketSteps bucket;
   private final DiskSteps disks;
   private final RecoverySteps recoveries;
+  private final BackupSteps backups;
 
   private ScenarioRun(Deployment deployment, WriteSteps writes) {
     this.deployment = deployment;
@@ -41,6 +42,7 @@ final class ScenarioRun {
     bucket = new BucketSteps(deployment, writes, copies);
     disks = new DiskSteps(deployment, writes);
     recoveries = new RecoverySteps(deployment);
+    backups = new BackupSteps(deployment, writes, mirrors);
   }
 
   static Optional<Failure> run(S3Server server, Scenario scenario) {
@@ -87,6 +89,7 @@ final class ScenarioRun {
     disks.discardSnapshots();
     deployment.main.close();
     deployment.source.close();
+    backups.checkPoints();
   }
 
   private boolean checkAll() throws Exception {
@@ -130,6 +133,8 @@ final class ScenarioRun {
       return useCopy(it);
     } else if (step instanceof Step.RestoreBackup) {
       return restoreBackup();
+    } else if (step instanceof Step.RunBackup it) {
+      return backups.run(it);
     } else if (step instanceof Step.Claim) {
       return copies.claim();
     } else if (step instanceof Step.StartMirror) {

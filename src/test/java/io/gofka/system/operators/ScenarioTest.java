@@ -1,6 +1,7 @@
 package io.gofka.system.operators;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.operators.Violation.Rule;
 import java.io.IOException;
@@ -35,6 +36,17 @@ class ScenarioTest {
             .flatMap(it -> it.steps().stream())
             .map(Step::getClass)
             .collect(Collectors.toSet()));
+  }
+
+  @Test
+  void seedOfCiDestroysDataBetweenTwoBackups() {
+    String kinds =
+        scenarios.get(2).steps().stream()
+            .filter(it -> it instanceof Step.RunBackup || BackupPlaces.isDestructive(it))
+            .map(it -> it instanceof Step.RunBackup ? "backup" : "loss")
+            .collect(Collectors.joining(" "));
+
+    assertTrue(kinds.matches(".*backup( loss)+ backup.*"), kinds);
   }
 
   @Test

@@ -183,6 +183,13 @@ sealed interface Step {
   /** Puts the copied disks in place of the cluster's disks. */
   record RestoreBackup() implements Step {}
 
+  /**
+   * A group commits offsets in all topics, and a round of {@code gofka backup} writes a point.
+   *
+   * @param percent how much of each partition the group has read
+   */
+  record RunBackup(String group, int percent, boolean full) implements Step {}
+
   /** Discards the copy, and claims the bucket. */
   record Claim() implements Step {}
 

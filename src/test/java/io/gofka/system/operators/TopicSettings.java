@@ -39,7 +39,11 @@ record TopicSettings(Map<String, String> values) {
   }
 
   boolean removesTombstones() {
-    return compacts() && number("delete.retention.ms") <= SHORT_MS;
+    return compacts() && hasShortDeleteRetention();
+  }
+
+  boolean hasShortDeleteRetention() {
+    return number("delete.retention.ms") <= SHORT_MS;
   }
 
   boolean deletes() {

@@ -14,6 +14,7 @@ import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerDirectories;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
@@ -325,8 +326,9 @@ final class NodeRegistration {
             mistake -> {
               throw new StartException(mistake);
             });
+    Map<String, VersionRange> features = featuresWithBucket().orElse(Features.supported());
     return BrokerDirectories.addedTo(
-        featuresWithBucket().orElse(Features.supported()), directories, cordoned);
+        BrokerImage.withRetention(features, config.kafka()), directories, cordoned);
   }
 
   /** Empty for a broker without a bucket. */

@@ -10,30 +10,63 @@ import io.gofka.common.SettingValues;
 import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
 import io.gofka.metadata.command.Alteration;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.MetadataRecord;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Keeps clients from deleting protected topics and their records; each check throws {@link
- * ApiException} with POLICY_VIOLATION. The rule is only in the metadata, so that brokers and
- * controllers agree on it. A mirror isn't a client: a protected topic still follows its source.
+ * Keeps clients from deleting protected topics and their records, and brokers' files from
+ * shortening their retention. The rule is only in the metadata, so that brokers and controllers
+ * agree on it. A mirror isn't a client: a protected topic still follows its source.
  */
 public final class TopicProtection {
   /** The defaults of topics on a broker, before and after a change. */
   private record Defaults(Map<String, String> before, Map<String, String> after) {}
+
+  /** What gives a broker other defaults than the others: its file, and its dynamic settings. */
+  private record BrokerSettings(Map<String, String> file, Map<String, String> dynamic) {
+    Map<String, String> defaults(Map<String, String> shared) {
+      TopicConfig topic =
+          TopicConfig.of(BrokerConfig.of(file).withDynamic(shared, dynamic), Map.of());
+      Map<String, String> values = new HashMap<>();
+      for (String name : TopicRisks.SETTINGS) {
+        TopicConfigs.KEYS.find(name).flatMap(topic::text).ifPresent(text -> values.put(name, text));
+      }
+      return values;
+    }
+  }
+
+  /** A setting whose new value deletes more. */
+  private record Loss(TopicRisk risk, String before, String after) {
+    String text() {
+      String name = risk.setting();
+      return "its %s would change from %s to %s, which can delete %s"
+          .formatted(
+              name,
+              SettingValues.inWords(name, before),
+              SettingValues.inWords(name, after),
+              risk.lost());
+    }
+  }
 
   private final ClusterImage image;
   private final ProtectionRule rule;
@@ -72,6 +105,9 @@ public final class TopicProtection {
         .isPresent();
   }
 
+  /**
+   * @throws ApiException POLICY_VIOLATION
+   */
   void checkDeletion(String topic) {
     if (covers(topic)) {
       throw new ApiException(ErrorCode.POLICY_VIOLATION, rule.refusalOfDeletion(topic));
@@ -79,10 +115,12 @@ public final class TopicProtection {
   }
 
   /**
-   * Checks an alteration with the defaults in a node's file. The broker that forwards a request
-   * checks it too, because the controller's file may have other defaults than the brokers' files.
+   * Checks an alteration with the defaults of each broker.
+   *
+   * @param node the controller's settings
+   * @throws ApiException POLICY_VIOLATION
    */
-  public void check(Alteration alteration, BrokerConfig node) {
+  void check(Alteration alteration, BrokerConfig node) {
     ConfigResource resource = alteration.resource();
     boolean ofTopic = resource.type() == ConfigResource.Type.TOPIC;
     if (rule.pattern().isEmpty()
@@ -105,67 +143,107 @@ public final class TopicProtection {
       if (ofTopic) {
         checkSettings(resource.name(), defaults, altered);
       } else if (!defaults.before().equals(defaults.after())) {
-        image.topicsByName().keySet().stream()
-            .filter(this::covers)
-            .forEach(topic -> checkSettings(topic, defaults, own(topic)));
+        protectedTopics()
+            .forEach(topic -> checkSettings(topic.name(), defaults, own(topic.name())));
       }
     }
   }
 
-  /** Each broker may have defaults of its own, and a broker that joins later has none. */
+  private Stream<TopicImage> protectedTopics() {
+    return image.topicsByName().values().stream().filter(topic -> covers(topic.name()));
+  }
+
   private Set<Defaults> defaultsOfBrokers(
       BrokerConfig node, ConfigResource resource, Map<String, String> altered) {
     Map<String, String> shared = image.overrides(ALL_BROKERS);
-    Map<String, String> sharedAfter = resource.equals(ALL_BROKERS) ? altered : shared;
     if (resource.type() == ConfigResource.Type.BROKER && !resource.equals(ALL_BROKERS)) {
+      BrokerImage broker = image.brokers().get(Integer.parseInt(resource.name()));
+      Map<String, String> file = broker == null ? node.staticRetention() : settings(broker).file();
       return Set.of(
           new Defaults(
-              defaults(node.withDynamic(shared, image.overrides(resource))),
-              defaults(node.withDynamic(shared, altered))));
+              new BrokerSettings(file, image.overrides(resource)).defaults(shared),
+              new BrokerSettings(file, altered).defaults(shared)));
     }
-    Set<Map<String, String>> ofBrokers = new HashSet<>(Set.of(Map.of()));
-    image
-        .brokers()
-        .keySet()
-        .forEach(id -> ofBrokers.add(image.overrides(ConfigResource.broker(id))));
-    Set<Defaults> all = new HashSet<>();
-    for (Map<String, String> ofBroker : ofBrokers) {
-      all.add(
-          new Defaults(
-              defaults(node.withDynamic(shared, ofBroker)),
-              defaults(node.withDynamic(sharedAfter, ofBroker))));
+    Set<BrokerSettings> brokers = new HashSet<>();
+    image.brokers().values().forEach(broker -> brokers.add(settings(broker)));
+    if (brokers.isEmpty()) {
+      brokers.add(new BrokerSettings(node.staticRetention(), Map.of()));
     }
-    return all;
+    Map<String, String> sharedAfter = resource.equals(ALL_BROKERS) ? altered : shared;
+    return brokers.stream()
+        .map(broker -> new Defaults(broker.defaults(shared), broker.defaults(sharedAfter)))
+        .collect(Collectors.toSet());
   }
 
-  private static Map<String, String> defaults(BrokerConfig broker) {
-    TopicConfig topic = TopicConfig.of(broker, Map.of());
-    Map<String, String> values = new HashMap<>();
-    for (String name : TopicRisks.SETTINGS) {
-      TopicConfigs.KEYS.find(name).flatMap(topic::text).ifPresent(text -> values.put(name, text));
+  private BrokerSettings settings(BrokerImage broker) {
+    return settings(broker.id(), broker.features());
+  }
+
+  private BrokerSettings settings(int brokerId, Map<String, VersionRange> features) {
+    return new BrokerSettings(
+        BrokerImage.retentionIn(features), image.overrides(ConfigResource.broker(brokerId)));
+  }
+
+  /**
+   * Checks the file of a broker that registers, which it does before it opens a log. A registered
+   * broker is compared with its former file, so brokers that already differ can restart. Any other
+   * broker is compared with the replicas of each topic.
+   *
+   * @throws ApiException INVALID_REGISTRATION
+   */
+  void checkStart(int brokerId, Map<String, VersionRange> features) {
+    Map<String, String> shared = image.overrides(ALL_BROKERS);
+    BrokerSettings starting = settings(brokerId, features);
+    BrokerImage known = image.brokers().get(brokerId);
+    Map<BrokerSettings, Set<Integer>> others = new LinkedHashMap<>();
+    for (BrokerImage broker : known == null ? image.brokers().values() : List.of(known)) {
+      others.computeIfAbsent(settings(broker), any -> new HashSet<>()).add(broker.id());
     }
-    return values;
+    others.remove(starting);
+    others.forEach(
+        (other, ids) -> {
+          var defaults = new Defaults(other.defaults(shared), starting.defaults(shared));
+          protectedTopics()
+              .filter(topic -> known != null || hasReplicaOn(topic, ids))
+              .forEach(topic -> checkInherited(topic.name(), defaults));
+        });
+  }
+
+  private static boolean hasReplicaOn(TopicImage topic, Set<Integer> brokers) {
+    return topic.partitions().stream()
+        .anyMatch(partition -> !Collections.disjoint(partition.replicas(), brokers));
+  }
+
+  private void checkInherited(String topic, Defaults defaults) {
+    Optional<Loss> loss = loss(topic, defaults, own(topic));
+    if (loss.isPresent()) {
+      String how =
+          "unless the node starts with %s=%s, %s"
+              .formatted(
+                  TopicRisks.nameAtBrokers(loss.get().risk().setting()),
+                  loss.get().before(),
+                  loss.get().text());
+      throw new ApiException(ErrorCode.INVALID_REGISTRATION, rule.refusal(topic, how));
+    }
   }
 
   private void checkSettings(String topic, Defaults defaults, Map<String, String> ownAfter) {
+    Optional<Loss> loss = loss(topic, defaults, ownAfter);
+    if (loss.isPresent()) {
+      throw new ApiException(ErrorCode.POLICY_VIOLATION, rule.refusal(topic, loss.get().text()));
+    }
+  }
+
+  private Optional<Loss> loss(String topic, Defaults defaults, Map<String, String> ownAfter) {
     Map<String, String> before = new HashMap<>(defaults.before());
     before.putAll(own(topic));
     before.keySet().retainAll(TopicRisks.SETTINGS);
     Map<String, String> after = new HashMap<>(defaults.after());
     after.putAll(ownAfter);
-    for (TopicRisk risk : TopicRisks.between(before, after)) {
-      if (risk.deletes()) {
-        String name = risk.setting();
-        throw violation(
-            topic,
-            "its %s would change from %s to %s, which can delete %s"
-                .formatted(
-                    name,
-                    SettingValues.inWords(name, before.get(name)),
-                    SettingValues.inWords(name, after.get(name)),
-                    risk.lost()));
-      }
-    }
+    return TopicRisks.between(before, after).stream()
+        .filter(TopicRisk::deletes)
+        .findFirst()
+        .map(risk -> new Loss(risk, before.get(risk.setting()), after.get(risk.setting())));
   }
 
   private Map<String, String> own(String topic) {
@@ -184,9 +262,5 @@ public final class TopicProtection {
         ? FeatureDecisions.allowing(
             image, "protected topics", Features.FIRST_GOFKA_VERSION_WITH_PROTECTION)
         : List.of();
-  }
-
-  private ApiException violation(String topic, String how) {
-    return new ApiException(ErrorCode.POLICY_VIOLATION, rule.refusal(topic, how));
   }
 }

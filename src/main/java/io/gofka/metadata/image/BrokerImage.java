@@ -2,6 +2,7 @@ package io.gofka.metadata.image;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public record BrokerImage(
     Optional<BrokerRun> lastServed) {
   /** The feature that says which releases may run in the cluster. */
   public static final String GOFKA_VERSION = "gofka.version";
+
+  private static final String RETENTION = "gofka.default.";
 
   /**
    * A listener of a broker.
@@ -130,6 +133,33 @@ public record BrokerImage(
     return !incarnationId.equals(Uuids.ZERO)
         && levels != null
         && levels.contains(BrokerRun.FIRST_GOFKA_VERSION);
+  }
+
+  /**
+   * Adds a broker's static defaults for retention and compaction to the features that it registers,
+   * for the same reason as {@link BrokerSecurity}.
+   */
+  public static Map<String, VersionRange> withRetention(
+      Map<String, VersionRange> features, BrokerConfig config) {
+    Map<String, VersionRange> all = new TreeMap<>(features);
+    for (Map.Entry<String, String> setting : config.staticRetention().entrySet()) {
+      all.put(
+          RETENTION + setting.getKey() + "=" + setting.getValue(),
+          new VersionRange((short) 1, (short) 1));
+    }
+    return all;
+  }
+
+  /** The settings that {@link #withRetention} has added. Release 0.3.0 registers none. */
+  public static Map<String, String> retentionIn(Map<String, VersionRange> features) {
+    Map<String, String> settings = new TreeMap<>();
+    for (String name : features.keySet()) {
+      if (name.startsWith(RETENTION)) {
+        int sign = name.indexOf('=');
+        settings.put(name.substring(RETENTION.length(), sign), name.substring(sign + 1));
+      }
+    }
+    return settings;
   }
 
   /** Whether the registered process has never been unfenced. */

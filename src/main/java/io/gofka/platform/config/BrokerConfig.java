@@ -149,6 +149,24 @@ public final class BrokerConfig implements ConfigValues {
     return setText(key.name()).isPresent();
   }
 
+  /** The defaults for retention and compaction that the file or the environment sets. */
+  public Map<String, String> staticRetention() {
+    Map<String, String> values = new TreeMap<>(staticLayer.values());
+    values
+        .keySet()
+        .retainAll(
+            List.of(
+                BrokerLogKeys.LOG_CLEANUP_POLICY.name(),
+                LOG_RETENTION_MS.name(),
+                BrokerLogKeys.LOG_RETENTION_MINUTES.name(),
+                BrokerLogKeys.LOG_RETENTION_HOURS.name(),
+                BrokerLogKeys.LOG_RETENTION_BYTES.name(),
+                BrokerLogKeys.LOG_CLEANER_DELETE_RETENTION_MS.name(),
+                BrokerLogKeys.LOG_CLEANER_MIN_COMPACTION_LAG_MS.name(),
+                BrokerLogKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS.name()));
+    return values;
+  }
+
   /** The layers in order of precedence, without the defaults. */
   List<Layer> layers() {
     return layers;

@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.CommandLookup;
 import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
@@ -72,8 +73,11 @@ final class MirrorController {
 
   /** Decides in one entry; its change and a snapshot must agree with the new image. */
   Object ask(Object command) {
-    Steps.Step<?> step =
-        decisions.steps(CommandLookup.of(command), command).next(image, image.metadataOffset() + 1);
+    Steps<?> steps =
+        command instanceof RegisterBroker broker
+            ? decisions.register(broker)
+            : decisions.steps(CommandLookup.of(command), command);
+    Steps.Step<?> step = steps.next(image, image.metadataOffset() + 1);
     assertTrue(step.last());
     lastChange = ImageUpdate.apply(image, image.metadataOffset() + 1, step.records());
     ImageChange compared = ImageDifference.between(image, lastChange.image());

@@ -1,19 +1,20 @@
 package io.gofka.metadata.decision;
 
+import static io.gofka.common.ErrorCode.INVALID_REGISTRATION;
 import static io.gofka.common.ErrorCode.NONE;
 import static io.gofka.common.ErrorCode.POLICY_VIOLATION;
 import static io.gofka.common.ErrorCode.UNSUPPORTED_VERSION;
 import static io.gofka.platform.config.ConfigResource.ALL_BROKERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
-import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.command.RegisterBroker;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
@@ -31,8 +32,12 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.support.Requests;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,16 +149,77 @@ class TopicProtectionTest {
   }
 
   @Test
-  void defaultsInTheFileOfTheForwardingBrokerCount() {
+  void defaultsInTheFileOfEachBrokerCount() {
+    controller.ask(start(2, "log.retention.hours=-1 log.retention.bytes=5"));
+    given(TOPIC, "retention.bytes=-1");
     given(ALL_BROKERS, RULE + "=local");
-    var month = new Alteration.Replacement(TOPIC, Map.of("retention.ms", "2592000000"));
-    TopicProtection protection = TopicProtection.in(controller.image);
-    protection.check(month, BrokerConfig.DEFAULTS);
-    BrokerConfig forEver = BrokerConfig.of(Map.of("log.retention.hours", "-1"));
+    assertEquals(POLICY_VIOLATION, alter(TOPIC, "retention.ms=2592000000"));
+    assertEquals(POLICY_VIOLATION, alter(TOPIC, "retention.bytes"));
+
+    given(ALL_BROKERS, "log.retention.ms=-1");
+    controller.ask(start(1, "log.retention.ms=5"));
+    assertEquals(POLICY_VIOLATION, alter(ALL_BROKERS, "log.retention.ms"));
+  }
+
+  /** The registration of a broker whose file has each {@code name=value}. */
+  private static RegisterBroker start(int id, String file) {
+    Map<String, String> settings = new HashMap<>();
+    for (String setting : file.split(" ", -1)) {
+      String[] parts = setting.split("=", 2);
+      settings.put(parts[0], parts[1]);
+    }
+    return new RegisterBroker(
+        "n" + id,
+        OptionalInt.of(id),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        OptionalLong.empty(),
+        BrokerImage.withRetention(Features.supported(), BrokerConfig.of(settings)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          log.retention.ms=-1        | num.partitions=2                  | segment.ms=9           | true
+          log.retention.ms=-1        | log.retention.hours=-1            | segment.ms=9           | false
+          num.partitions=2           | log.retention.minutes=6           | segment.ms=9           | true
+          num.partitions=2           | log.retention.minutes=6           | retention.ms=1000      | false
+          num.partitions=2           | log.retention.hours=169           | segment.ms=9           | false
+          num.partitions=2           | log.retention.bytes=5             | retention.ms=-1        | true
+          log.cleanup.policy=compact | num.partitions=2                  | segment.ms=9           | true
+          num.partitions=2           | log.cleanup.policy=compact,delete | segment.ms=9           | true
+          num.partitions=2           | log.retention.ms=5                | cleanup.policy=compact | false
+          num.partitions=2           | log.cleaner.delete.retention.ms=5 | cleanup.policy=compact | true
+          """)
+  void brokerWhoseFileDeletesMoreNeitherRestartsNorJoins(
+      String before, String after, String own, boolean isRefused) {
+    controller.ask(start(1, before));
+    given(TOPIC, own);
+    given(ALL_BROKERS, RULE + "=local");
+    if (isRefused) {
+      controller.refused(INVALID_REGISTRATION, start(1, after));
+      controller.refused(INVALID_REGISTRATION, start(3, after));
+      given(ALL_BROKERS, WAY_OUT + "=local");
+    }
+    controller.ask(start(3, after));
+    controller.ask(start(1, after));
+  }
+
+  @Test
+  void brokersThatAlreadyDifferRestartWithTheirFiles() {
+    controller.ask(start(1, "log.retention.ms=-1"));
+    controller.ask(start(2, "log.retention.ms=5000"));
+    given(ALL_BROKERS, RULE + "=local");
+    controller.ask(start(2, "log.retention.ms=5000"));
     assertEquals(
-        "Topic 'local' is protected by %s=local: its retention.ms would change from unlimited to 30 days, which can delete older records. To allow that, first run: gofka configs set broker all '%s=local'"
+        "Topic 'local' is protected by %s=local: unless the node starts with log.retention.ms=5000, its retention.ms would change from 5 seconds to 1 second, which can delete older records. To allow that, first run: gofka configs set broker all '%s=local'"
             .formatted(RULE, WAY_OUT),
-        assertThrows(ApiException.class, () -> protection.check(month, forEver)).getMessage());
+        controller.refused(INVALID_REGISTRATION, start(2, "log.retention.ms=1000")));
   }
 
   @Test
@@ -244,6 +310,18 @@ class TopicProtectionTest {
     given(ALL_BROKERS, RULE + "=local gofka.balance.enable=true");
     assertEquals((short) 4, controller.image.featureLevels().get(Features.GOFKA_VERSION));
     assertEquals(1, BrokerConfigs.validate(Map.of(RULE, "local")).size(), "in a file");
+  }
+
+  @Test
+  void brokersRegisterEachDefaultThatCanDeleteRecords() {
+    for (TopicRisk risk : TopicRisk.values()) {
+      for (var inherited : TopicConfigs.KEYS.find(risk.setting()).orElseThrow().inherited()) {
+        if (risk.deletes()) {
+          var file = Map.of(inherited.name(), inherited.key().defaultText().orElse("1"));
+          assertEquals(file, BrokerConfig.of(file).staticRetention());
+        }
+      }
+    }
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.decision.EarlierControllers;
-import io.gofka.metadata.decision.TopicProtection;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
@@ -156,7 +155,6 @@ abstract class ConfigAlterationHandler<Q extends ApiMessage> implements ApiHandl
         broker, client, operation(one.configResource()), one.configResource());
     requireConcern(one.configResource(), one.typeCode);
     EarlierControllers.check(broker.image().get(), wanted);
-    TopicProtection.in(broker.image().get()).check(wanted, broker.config().get());
     return wanted;
   }
 

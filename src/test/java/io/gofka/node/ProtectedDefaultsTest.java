@@ -1,0 +1,77 @@
+package io.gofka.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Ports;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A node's file can't shorten the retention that a protected topic inherits. */
+@InCi
+class ProtectedDefaultsTest {
+  private static final String RETENTION = "kafka.log.retention.ms";
+  private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
+
+  @RegisterExtension final TestNode node = TestNode.inMemory().with(RETENTION, -1).startedByTest();
+  @RegisterExtension final TestNode joining = TestNode.inMemory().startedByTest();
+
+  private void gofka(String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    String all = line + " --timeout 600 -b " + node.address();
+    assertEquals(0, calls.run(List.of(all.split(" ", -1))), calls.err::toString);
+  }
+
+  private void startWithAProtectedTopic() {
+    node.start();
+    gofka("topics create ledger --partitions 1");
+    gofka("configs set broker all gofka.topic.policy.protected.pattern=ledger");
+  }
+
+  @Test
+  void nodeStartsWithAShorterRetentionOnlyWhileTheProtectionIsLifted() throws Exception {
+    startWithAProtectedTopic();
+    node.producer(Map.of()).send(new ProducerRecord<>("ledger", 0, 1_000L, "old", "old")).get();
+    node.stop();
+
+    String refusal = node.with(RETENTION, "6M").refusedStart();
+    assertTrue(refusal.contains("would change from unlimited to 6 minutes"), refusal);
+    assertTrue(refusal.contains("unless the node starts with log.retention.ms=-1"), refusal);
+
+    node.with(RETENTION, -1).start();
+    try (var consumer = node.consumer(Map.of())) {
+      assertEquals(Map.of(LEDGER, 0L), consumer.beginningOffsets(List.of(LEDGER)));
+      assertEquals(Map.of(LEDGER, 1L), consumer.endOffsets(List.of(LEDGER)));
+    }
+    gofka("configs set broker all gofka.topic.policy.unprotected.pattern=ledger");
+    node.with(RETENTION, "6M").restart();
+    gofka("configs unset broker all gofka.topic.policy.unprotected.pattern");
+    node.restart();
+  }
+
+  @Test
+  void nodeJoinsOnlyWithTheRetentionOfTheOthers() {
+    int port = Ports.free();
+    Map<String, String> shared =
+        Map.of(
+            "server.address", "127.0.0.1",
+            "server.cluster.peers", "n1=127.0.0.1:" + port,
+            "kafka.broker.session.timeout.ms", "" + Hang.NEVER_MS);
+    node.with(shared).with("server.node_id", "n1").with("server.port", port);
+    joining.with(shared).with("server.node_id", "n2").with("server.port", Ports.free());
+    startWithAProtectedTopic();
+
+    String refusal = joining.with("server.roles", "broker").refusedStart();
+    assertTrue(refusal.contains("would change from unlimited to 7 days"), refusal);
+
+    joining.with("kafka.log.retention.hours", -1).start().stop();
+  }
+}

@@ -139,7 +139,8 @@ public class CommandOutput {
   }
 
   /** Prints a warning on the standard error at once; for programs, as a line of JSON. */
-  public final void warn(String message) {
+  public final void warn(String warning) {
+    String message = completed(warning);
     JsonObject forPrograms = JsonObject.of("warning", JsonObject.of("message", message));
     err().println(json() ? forPrograms.encode() : "Warning: " + message);
     err().flush();
@@ -157,8 +158,14 @@ public class CommandOutput {
    */
   public final int fail(CommandError error) {
     printWarnings();
-    error.print(spec.commandLine().getErr(), json());
+    new CommandError(error.code(), completed(error.message()), error.hint())
+        .print(spec.commandLine().getErr(), json());
     return ServerRunner.FAILURE;
+  }
+
+  /** A warning or an error as it is printed. */
+  String completed(String message) {
+    return message;
   }
 
   /** The same for the standard output. A reader that has closed its pipe is no failure. */

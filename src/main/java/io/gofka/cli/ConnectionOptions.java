@@ -5,6 +5,7 @@ import io.gofka.cli.login.ProfileOption;
 import io.gofka.cli.login.RegistryLogin;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.common.HostPort;
+import io.gofka.common.ProtectionRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,12 @@ public class ConnectionOptions extends CommandOutput {
   public final String withClusterOptions(String text) {
     return text.replaceAll(
         "('gofka [^']+)'", "$1" + Matcher.quoteReplacement(clusterOptions()) + "'");
+  }
+
+  /** The cluster words the command that lifts a protection, and doesn't know these options. */
+  @Override
+  final String completed(String message) {
+    return ProtectionRule.withOptions(message, clusterOptions());
   }
 
   /** The options that have chosen this cluster, each after a space. */

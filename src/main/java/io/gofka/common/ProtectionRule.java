@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Says which topics are protected. Nodes refuse by this rule, and tools predict by it. */
 public final class ProtectionRule {
@@ -16,6 +18,8 @@ public final class ProtectionRule {
 
   /** Protects no topic. */
   public static final ProtectionRule NONE = new ProtectionRule(Optional.empty(), Optional.empty());
+
+  private static final String LIFT = "gofka configs set broker all '" + UNPROTECTED_PATTERN + "=";
 
   private record Names(String pattern, Predicate<String> matcher) {}
 
@@ -61,6 +65,12 @@ public final class ProtectionRule {
         && StreamsTopics.markers(topic).stream().noneMatch(isMarker);
   }
 
+  /** Appends options to the command that each {@link #refusal} in the text ends with. */
+  public static String withOptions(String text, String options) {
+    return text.replaceAll(
+        Pattern.quote(LIFT) + "[^']*'", "$0" + Matcher.quoteReplacement(options));
+  }
+
   /** The message that refuses the deletion of a topic. */
   public String refusalOfDeletion(String topic) {
     return refusal(topic, "it can't be deleted");
@@ -68,13 +78,13 @@ public final class ProtectionRule {
 
   /** The message that refuses a change of a topic, with the way out. */
   public String refusal(String topic, String how) {
-    return "Topic '%s' is protected by %s=%s: %s. To allow that, first run: gofka configs set broker all '%s=%s'"
+    return "Topic '%s' is protected by %s=%s: %s. To allow that, first run: %s%s'"
         .formatted(
             topic,
             PROTECTED_PATTERN,
             pattern().orElseThrow(),
             how,
-            UNPROTECTED_PATTERN,
+            LIFT,
             excluded.map(it -> it.pattern() + "|").orElse("") + topic.replace(".", "[.]"));
   }
 }

@@ -34,6 +34,8 @@ final class DeleteTopics implements Callable<Integer> {
             Plan deletion = connection.await(kafka.admin().planDeleteTopic(name));
             plans.add(TieredDeletion.of(Tools.of(kafka), name, deletion));
           }
+          ProtectionWarnings.give(
+              connection, options, Tools.of(kafka), names, "it can't be deleted");
           return options.carryOut(connection, plans);
         });
   }

@@ -78,6 +78,12 @@ public final class RecordsCommand implements Callable<Integer> {
             if (partitions.stream().anyMatch(partition -> partition < 0 || partition >= count)) {
               throw connection.mistake("--partition takes 0 to " + (count - 1) + " for this topic");
             }
+            ProtectionWarnings.give(
+                connection,
+                options,
+                Tools.of(kafka),
+                List.of(topic),
+                "its records can't be deleted");
             var plan =
                 Tools.of(kafka).topics().planDeleteRecords(topic, Set.copyOf(partitions), position);
             return options.carryOut(connection, List.of(connection.await(plan)), this::print);

@@ -13,16 +13,22 @@ The password is optional, because the first hook runs also before the install.
 {{- end }}
 {{- end -}}
 
-{{/* A container that runs the command line, up to its list of mounts. */}}
+{{/* A container that runs the command line, up to its list of mounts. Takes the root, and further variables. */}}
 {{- define "gofka.commandContainer" -}}
+{{- $variables := rest . -}}
+{{- with first . -}}
 {{ include "gofka.container" . }}
 env:
   - {name: GOFKA_BOOTSTRAP, value: "{{ include "gofka.host" . }}:9092"}
   {{- include "gofka.login" . | indent 2 }}
+  {{- range $variables }}
+  - {{ toJson . }}
+  {{- end }}
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 384Mi}
 {{ include "gofka.commandMounts" . }}
+{{- end -}}
 {{- end -}}
 
 {{- define "gofka.commandMounts" -}}

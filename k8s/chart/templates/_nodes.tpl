@@ -51,6 +51,7 @@ metadata:
   {{- include "gofka.metadata" (list $root $suffix) | nindent 2 }}
   annotations:
     gofka.io/layout: {{ include "gofka.layout" $root | quote }}
+    gofka.io/retention: {{ include "gofka.retention" $root | quote }}
     # The guard reads it while the StatefulSet is scaled to 0.
     gofka.io/declared-replicas: "{{ int $group.count }}"
 spec:

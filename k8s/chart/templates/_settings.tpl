@@ -95,6 +95,15 @@ login.oauth.{{ $key }}: {{ include "gofka.literal" $value }}
 {{- end }}
 {{- end -}}
 
+{{/* The settings that decide which records a broker deletes. The hook compares them before a rollback. */}}
+{{- define "gofka.retention" -}}
+{{- $found := dict -}}
+{{- range $name, $value := .Values.settings -}}
+  {{- if regexMatch "^kafka[.]log[.](retention|cleanup|cleaner)[.]" $name }}{{ $_ := set $found $name $value }}{{ end -}}
+{{- end -}}
+{{- toJson $found -}}
+{{- end -}}
+
 {{/* The nodes' file. JSON is YAML, and keeps large numbers whole. */}}
 {{- define "gofka.settingsFile" -}}
 {{- $replicas := get .Values.settings "kafka.default.replication.factor" | default (min 3 .Values.brokers.count) | int -}}

@@ -7,6 +7,19 @@
 {{- $after := "post-install,post-upgrade,post-rollback" }}
 {{- /* The hooks bring their own account, because the first Job runs also before the install. */}}
 {{- $account := dict "helm.sh/hook" (print $before "," $after) "helm.sh/hook-weight" "-1" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+{{- $revision := print "revision-" .Release.Revision }}
+{{- $isUpgrade := dict "name" "HELM_UPGRADE" "valueFrom" (dict "configMapKeyRef" (dict "name" (print $name "-hooks") "key" $revision "optional" true)) }}
+{{- $retention := dict "name" "CHART_RETENTION" "value" (include "gofka.retention" .) }}
+# A rollback runs the Jobs of the former revision as they were rendered, and creates no such ConfigMap.
+# The key names the revision, because a failed upgrade can leave its ConfigMap behind.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "gofka.metadata" (list . "-hooks") | nindent 2 }}
+  annotations: {{ merge (dict "helm.sh/hook" "pre-install,pre-upgrade,post-install,post-upgrade") $account | toJson }}
+data:
+  {{ $revision }}: "true"
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -68,7 +81,7 @@ spec:
       containers:
         - name: before-change
           args: [kubernetes, before-change, {{ $name }}, "{{ $count }}", {{ include "gofka.layout" . | quote }}]
-          {{- include "gofka.commandContainer" . | nindent 10 }}
+          {{- include "gofka.commandContainer" (list . $isUpgrade $retention) | nindent 10 }}
       {{- include "gofka.commandPod" . | nindent 6 }}
 ---
 apiVersion: batch/v1
@@ -90,7 +103,7 @@ spec:
       initContainers:
         - name: wait
           args: [kubernetes, wait, {{ $name }}, "{{ $count }}"]
-          {{- include "gofka.commandContainer" . | nindent 10 }}
+          {{- include "gofka.commandContainer" (list .) | nindent 10 }}
       containers:
         - name: after-change
           args:
@@ -99,12 +112,13 @@ spec:
             - |
               gofka kubernetes after-change {{ $name }} {{ $count }}
               {{- if $file }}
-              gofka apply /etc/gofka/declared/cluster.yaml --yes --set-passwords
+              [ "$HELM_UPGRADE" ] || keep=--keep-records
+              gofka apply /etc/gofka/declared/cluster.yaml --yes --set-passwords $keep
               {{- end }}
               {{- if $owned }}
               gofka apply /etc/gofka/declared/owned.yaml --yes --delete
               {{- end }}
-          {{- include "gofka.commandContainer" . | nindent 10 }}
+          {{- include "gofka.commandContainer" (list . $isUpgrade) | nindent 10 }}
             {{- if or $file $owned }}
             - {name: declared, mountPath: /etc/gofka/declared, readOnly: true}
             {{- end }}

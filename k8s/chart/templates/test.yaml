@@ -23,5 +23,5 @@ spec:
           echo "The record came back."
           gofka schemas > /dev/null
           echo "The registry answers."
-      {{- include "gofka.commandContainer" . | nindent 6 }}
+      {{- include "gofka.commandContainer" (list .) | nindent 6 }}
   {{- include "gofka.commandPod" . | nindent 2 }}

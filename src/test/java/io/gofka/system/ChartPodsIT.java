@@ -164,6 +164,34 @@ class ChartPodsIT {
     assertContains("The record came back.", kubernetes.log("gofka-test"));
   }
 
+  private static String retention(String ofTopic, int defaultHours) {
+    return """
+        brokers: {count: 1}
+        controllers: {count: 1}
+        settings: {kafka.log.retention.hours: %s}
+        topics: {orders: {settings: {retention.ms: %s}}}
+        """
+        .formatted(defaultHours, ofTopic);
+  }
+
+  private void assertRetention(String text) {
+    assertContains(text, kubernetes.exec("gofka-0", "gofka configs topic orders"));
+  }
+
+  @Test
+  @InLongRuns
+  void onlyAnUpgradeShortensARetention() {
+    kubernetes.helm(upgrade("gofka", retention("2d", 24)));
+    kubernetes.helm(upgrade("gofka", retention("30d", 24)));
+    kubernetes.helm("rollback", "gofka", "1");
+    assertRetention("(30 d)");
+
+    kubernetes.helm(upgrade("gofka", retention("3d", 720)));
+    assertRetention("(3 d)");
+    assertRefused("gofka-before-change", kubernetes.tryHelm("rollback", "gofka", "2"));
+    assertContains("retention.ms from 30d to 1d", kubernetes.log("gofka-before-change"));
+  }
+
   @Test
   @InLongRuns
   void brokersGetTheirShareWhenTheyJoinAndWhenARollbackBringsThemBack() throws IOException {

@@ -54,8 +54,18 @@ public final class ApplyCommand implements Callable<Integer> {
       description = "Also set the passwords of users that exist. Passwords can't be compared.")
   private boolean setPasswords;
 
+  @Option(
+      names = "--keep-records",
+      description =
+          "Leave out the changes of topics that can lose or reorder records, such as a shorter"
+              + " retention, and warn of each.")
+  private boolean keepRecords;
+
   @Override
   public Integer call() {
+    if (keepRecords && delete) {
+      throw connection.mistake("--keep-records and --delete can't be combined");
+    }
     FileSession session = new FileSession(connection, registry);
     return session.run(
         () -> ClusterFileReader.read(file),
@@ -74,7 +84,11 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private int apply(Applier applier) throws InterruptedException {
     var rules = new PlanRules(delete, setPasswords, connection.security().login().map(Login::user));
+    if (keepRecords) {
+      applier.keepRecords();
+    }
     ChangePlan planned = applier.plan(rules);
+    applier.skipped().forEach(this::warnOfSkipped);
     var references = new References(System.getenv(), new ArrayList<>(), new ArrayList<>());
     Applier.Checked checked = applier.check(planned, references::value);
     ChangePlan plan = applier.counted(planned, connection.timeout());
@@ -86,7 +100,9 @@ public final class ApplyCommand implements Callable<Integer> {
           applier,
           plan,
           0,
-          plan.hasDrift() ? PlanOptions.UNCHANGED : "The cluster matches " + file + ".");
+          plan.hasDrift() || !applier.skipped().isEmpty()
+              ? PlanOptions.UNCHANGED
+              : "The cluster matches " + file + ".");
     }
     if (!confirmation.confirms(connection, out -> show(plan, out))) {
       return report(applier, plan, 0, PlanOptions.UNCHANGED);
@@ -112,6 +128,12 @@ public final class ApplyCommand implements Callable<Integer> {
     return rest.changes().isEmpty() && rest.gaps().isEmpty()
         ? 0
         : connection.fail(unconfirmed(rest));
+  }
+
+  private void warnOfSkipped(Change change) {
+    connection.noteProblem();
+    connection.warn(
+        Printable.of(change.summary() + " is left out: " + String.join("; ", change.risks())));
   }
 
   private void show(ChangePlan plan, PrintWriter out) {

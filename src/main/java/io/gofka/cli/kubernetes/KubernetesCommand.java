@@ -134,11 +134,11 @@ public final class KubernetesCommand implements Callable<Integer> {
       if (count < 1) {
         throw new ParameterException(spec.commandLine(), "COUNT is at least 1, not " + count);
       }
-      return new CountChange(
-          new StatefulSetPods(ApiServer.ofThisPod(System.getenv()), name),
-          new CommandLineBrokers(spec.commandLine()),
-          count,
-          this::tell);
+      return new CountChange(pods(), new CommandLineBrokers(spec.commandLine()), count, this::tell);
+    }
+
+    StatefulSetPods pods() {
+      return new StatefulSetPods(ApiServer.ofThisPod(System.getenv()), name);
     }
   }
 
@@ -146,6 +146,7 @@ public final class KubernetesCommand implements Callable<Integer> {
       name = "before-change",
       description = {
         "Remove the brokers whose pods are about to go.",
+        "Unless HELM_UPGRADE is set, refuse defaults in CHART_RETENTION that delete more records.",
         "The connection comes from variables such as GOFKA_BOOTSTRAP."
       })
   static final class BeforeChange extends ChangeStep {
@@ -158,6 +159,11 @@ public final class KubernetesCommand implements Callable<Integer> {
     @Override
     void run() throws InterruptedException {
       CountChange change = change();
+      // An image that is older than the chart ignores variables, but would refuse options.
+      String retention = System.getenv("CHART_RETENTION");
+      if (retention != null && System.getenv("HELM_UPGRADE") == null) {
+        pods().retention().ifPresent(installed -> Rollback.check(installed, retention));
+      }
       change.before(layout);
       while (!change.settleRemoval()) {
         Thread.sleep(PAUSE_MS);

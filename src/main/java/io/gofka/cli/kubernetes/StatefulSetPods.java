@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  */
 record StatefulSetPods(ApiServer api, String name) implements BrokerPods {
   private static final String LAYOUT = "gofka.io/layout";
+  private static final String RETENTION = "gofka.io/retention";
   private static final String MEMBERS = "gofka.io/members";
   private static final String DECLARED = "gofka.io/declared-replicas";
 
@@ -48,6 +49,11 @@ record StatefulSetPods(ApiServer api, String name) implements BrokerPods {
         rolledOut,
         annotations(set).getString(LAYOUT, ""),
         number(set, MEMBERS));
+  }
+
+  /** For {@link Rollback}. Empty without a StatefulSet, and with the chart of release 0.3.0. */
+  Optional<String> retention() {
+    return api.get(path()).map(set -> annotations(set).getString(RETENTION));
   }
 
   private static JsonObject annotations(JsonObject object) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The durations in a node's configuration: the forms of {@link Units}, or a number of ms. */
-final class Durations {
+public final class Durations {
   static final String TEXT = "a duration such as 250ms, 5s, 10m, 2h or 7d, or a number of ms";
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
@@ -25,7 +25,7 @@ final class Durations {
   }
 
   /** In ms. A node's configuration also takes a capital M for minutes. */
-  static Optional<Long> withUnit(String text) {
+  public static Optional<Long> withUnit(String text) {
     return Units.durationMs(text.toLowerCase(Locale.ROOT));
   }
 

@@ -73,6 +73,48 @@ class ProtectionInCommandsTest {
   }
 
   @Test
+  void dryRunsAndRefusalsNameTheWayOutForThisCluster() throws Exception {
+    gofka(0, "topics create bank.a");
+    gofka(0, "topics create bank.b");
+    gofka(0, "configs set broker all " + RULE + "=bank.a");
+    Path file = Files.writeString(files.resolve("cluster.yaml"), "owns: {topics: [bank.a]}");
+    String lift = "broker all '" + WAY_OUT + "=bank[.]a' --bootstrap " + NODE.address();
+
+    assertHas(lift, gofka(0, "topics delete bank.b bank.a --dry-run"));
+    assertHas(lift, gofka(3, "records delete bank.a --before latest --dry-run --strict"));
+    assertHas(lift, gofka(1, "topics delete bank.a --yes"));
+    assertHas(lift, gofka(1, "configs set topic bank.a retention.ms=1"));
+    assertHas(lift, gofka(1, "apply " + file + " --delete --yes"));
+    assertFalse(gofka(0, "topics delete bank.b --dry-run --strict").contains("protected"));
+  }
+
+  @Test
+  void applyLeavesOutWhatCanLoseRecordsIfItKeepsThem() throws Exception {
+    gofka(0, "topics create logs.a --config retention.ms=30d");
+    gofka(0, "topics create logs.b --config retention.ms=1d");
+    String apply =
+        "apply "
+            + Files.writeString(
+                files.resolve("cluster.yaml"),
+                """
+                topics:
+                  logs.a: {settings: {retention.ms: 2d}}
+                  logs.b: {settings: {retention.ms: 2d}}
+                """);
+    String leftOut = "topic logs.a: retention.ms: 30d -> 2d is left out";
+
+    assertHas(leftOut, gofka(0, apply + " --yes --keep-records"));
+    String again = gofka(3, apply + " --yes --keep-records --strict");
+    assertHas(leftOut, again);
+    assertFalse(again.contains("matches"), again);
+    assertHas("can't be combined", gofka(2, apply + " --yes --keep-records --delete"));
+
+    String rest = gofka(0, apply + " --yes");
+    assertHas("30d -> 2d", rest);
+    assertFalse(rest.contains("logs.b"), rest);
+  }
+
+  @Test
   void patternThatProtectsNoTopicGetsAWarning() {
     gofka(0, "topics create shop.orders");
     String warning = "=shop* protects no topic";

@@ -302,10 +302,12 @@ class ChartTest {
 
     List<JsonNode> documents = Chart.render("ports", Chart.COMBINATIONS.get("ports"));
     JsonNode hook = named("ports-gofka-before-change", documents).at("/spec/template/spec");
+    Set<String> onlyForHelm = Set.of("HELM_UPGRADE", "CHART_RETENTION");
     JsonNode backup = only("CronJob", documents).at("/spec/jobTemplate/spec/template/spec");
     for (String list : List.of("/containers/0/env", "/containers/0/volumeMounts", "/volumes")) {
       Set<JsonNode> lacking = new HashSet<>();
       hook.at(list).forEach(lacking::add);
+      lacking.removeIf(it -> onlyForHelm.contains(it.get("name").asText()));
       assertTrue(lacking.size() > 1, list);
       backup.at(list).forEach(lacking::remove);
       assertEquals(Set.of(), lacking);
@@ -517,7 +519,7 @@ class ChartTest {
     }
 
     assertEquals(
-        List.of("[acls, topics, users] --yes --set-passwords", "[acls, owns] --yes --delete"),
+        List.of("[acls, topics, users] --yes --set-passwords $keep", "[acls, owns] --yes --delete"),
         runs);
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.system.kubernetes;
 
+import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
@@ -36,11 +37,13 @@ interface Variables {
         secret(source.getSecretKeyRef()).ifPresent(value -> all.put(variable.getName(), value));
       } else if (source.getConfigMapKeyRef() != null) {
         var key = source.getConfigMapKeyRef();
-        String value = configMap(key.getName()).get(key.getKey());
-        if (value == null) {
-          throw new PodFiles.Missing(key.getKey() + " of the ConfigMap " + key.getName());
+        try {
+          all.put(variable.getName(), valueOf(key));
+        } catch (PodFiles.Missing missing) {
+          if (!Boolean.TRUE.equals(key.getOptional())) {
+            throw missing;
+          }
         }
-        all.put(variable.getName(), value);
       } else {
         String path = source.getFieldRef().getFieldPath();
         Matcher label = LABEL.matcher(path);
@@ -50,6 +53,14 @@ interface Variables {
       }
     }
     return all;
+  }
+
+  private String valueOf(ConfigMapKeySelector key) {
+    String value = configMap(key.getName()).get(key.getKey());
+    if (value == null) {
+      throw new PodFiles.Missing(key.getKey() + " of the ConfigMap " + key.getName());
+    }
+    return value;
   }
 
   /** Kubernetes would keep an unknown reference as text, which no manifest here wants. */

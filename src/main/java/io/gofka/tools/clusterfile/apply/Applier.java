@@ -9,6 +9,7 @@ import io.gofka.tools.admin.Tools;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterFileException;
 import io.gofka.tools.clusterfile.ClusterState;
+import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.Problem;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.ChangePlan;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -45,6 +47,8 @@ public final class Applier {
   private final Supplier<Optional<Registry>> registry;
   private final ClusterFile file;
   private Optional<String> warning = Optional.empty();
+  private boolean keepsRecords;
+  private List<Change> skipped = List.of();
 
   /** Changes that the cluster would accept, with their passwords, which no text shows. */
   public static final class Checked {
@@ -71,8 +75,24 @@ public final class Applier {
     return new StateReader(tools, registry, file).readWithoutDependents();
   }
 
+  /** Lets all further plans leave out the changes of topics that have a risk. */
+  public void keepRecords() {
+    keepsRecords = true;
+  }
+
+  /** The changes that the last plan lacks because of {@link #keepRecords}. */
+  public List<Change> skipped() {
+    return skipped;
+  }
+
   public ChangePlan plan(PlanRules rules) {
-    return Planner.plan(file, new StateReader(tools, registry, file).readForPlan(), rules);
+    ChangePlan all =
+        Planner.plan(file, new StateReader(tools, registry, file).readForPlan(), rules);
+    Predicate<Change> isSkipped =
+        it -> keepsRecords && it.kind() == Kind.TOPICS && !it.risks().isEmpty();
+    skipped = all.changes().stream().filter(isSkipped).toList();
+    List<Change> rest = all.changes().stream().filter(isSkipped.negate()).toList();
+    return new ChangePlan(rest, all.withheld(), all.conflicts(), all.gaps());
   }
 
   /** The plan to show: its risks say how many records go. */

@@ -47,6 +47,7 @@ final class RecoverNode extends OfflineStep {
     output.print(
         """
         Node %s is recovered; its former metadata is kept in %s.
+        Keep the lost machines off the network: nodes that reach only each other can serve clients.
         Recover the other nodes, then start all of them. Check topics, settings, users and ACLs.
         Then end the hold on retention, compaction and mirrors:
           gofka metadata end-hold"""

@@ -63,8 +63,10 @@
  *       <td>two decimals, with a stamp: below the first, each key occurs at most once; segments that
  *           begin below the second may have gaps, see {@code CleanerCheckpoint}</td></tr>
  *   <tr><td>{@code cleaner-removals}</td>
- *       <td>below which offsets tombstones may have expired, records may have replaced others, and records were given up,
+ *       <td>below which offsets tombstones may have expired, and records may have replaced others,
  *           see {@code Removals}</td></tr>
+ *   <tr><td>{@code given-up-offset}</td>
+ *       <td>below which offset an operator has given records up, see {@code Removals}</td></tr>
  *   <tr><td>{@code *.cleaned}, {@code <base offset>.swap}</td>
  *       <td>a segment with its index that compaction or a repair has written, and the list of segments that it
  *           replaces: see below</td></tr>

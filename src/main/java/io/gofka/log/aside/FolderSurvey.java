@@ -38,6 +38,7 @@ public final class FolderSurvey {
           LogFiles.SYNCED_OFFSET,
           LogFiles.CLEANER_OFFSET,
           LogFiles.CLEANER_REMOVALS,
+          LogFiles.GIVEN_UP_OFFSET,
           LogFiles.MOVES);
 
   private final Disk disk;

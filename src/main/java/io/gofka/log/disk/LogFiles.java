@@ -37,6 +37,7 @@ public final class LogFiles {
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
   public static final String CLEANER_OFFSET = "cleaner-offset";
   public static final String CLEANER_REMOVALS = "cleaner-removals";
+  public static final String GIVEN_UP_OFFSET = "given-up-offset";
   public static final String LOG_START = "log-start-offset";
   public static final String SYNCED_OFFSET = "synced-offset";
   public static final String SCRUB_STATE = "scrub-state";

@@ -17,7 +17,7 @@ import java.util.Optional;
  *     durable up to there, since only durable records are compacted
  * @param gapsEndOffset segments that begin below it may have gaps because of compaction; stored
  *     durably before compaction removes the first record. In all other segments a gap means a loss.
- * @param removals stored in a file of their own, which is written first
+ * @param removals stored in files of their own, which are written first
  */
 public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset, Removals removals) {
   static final CleanerCheckpoint NEVER_CLEANED = new CleanerCheckpoint(0, 0);
@@ -69,7 +69,7 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset, Removals r
     }
   }
 
-  /** Writes both files durably; for a worker. */
+  /** Writes all files durably; for a worker. */
   void write(Disk disk, String folder, TopicIdPartition partition) throws IOException {
     removals.write(disk, folder, partition, gapsEndOffset);
     byte[] lines = (cleanOffset + "\n" + gapsEndOffset + "\n").getBytes(StandardCharsets.UTF_8);

@@ -143,7 +143,7 @@ public final class LogCompaction {
           new CleanerCheckpoint(
               checkpoint.cleanOffset(),
               checkpoint.gapsEndOffset(),
-              new Removals(endOffset + 1, endOffset)));
+              new Removals(endOffset + 1, endOffset, removals().givenUpEndOffset())));
     }
   }
 

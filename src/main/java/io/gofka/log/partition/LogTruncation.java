@@ -189,6 +189,7 @@ final class LogTruncation {
     deleteLastFirst(baseOffsets);
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_OFFSET));
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS));
+    disk.delete(LogFiles.in(folder, LogFiles.GIVEN_UP_OFFSET));
     if (hasScrubState) {
       disk.delete(LogFiles.in(folder, LogFiles.SCRUB_STATE));
     }

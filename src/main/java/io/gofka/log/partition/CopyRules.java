@@ -83,6 +83,16 @@ public final class CopyRules {
         || (own.expiredEndOffset() > startOffset && other.cleanOffset() < replacingEnd);
   }
 
+  /**
+   * Whether the batches have to prove the last rule because records were given up. A restored
+   * marker may stand at another offset than the lost marker. A replica that can read the lost
+   * offsets again has a record in its place.
+   */
+  public boolean mayHaveMovedMarkers(long startOffset, Copy copy) {
+    long ownEnd = log.compaction().removals().and(taken).givenUpEndOffset();
+    return Math.max(ownEnd, copy.source().givenUpEndOffset()) > startOffset;
+  }
+
   /** The repair has taken a copy that may differ from the damaged batches. */
   public void onTaken(long startOffset, Copy copy) {
     // The copy may have values that this log had removed. The next round removes them again.

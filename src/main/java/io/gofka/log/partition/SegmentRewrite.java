@@ -58,6 +58,7 @@ public final class SegmentRewrite {
   private final CleanedSegment.Target target;
   private final String path;
   private final long nextBaseOffset;
+  private final long visibleStartOffset;
   private final AbortedLoad abortedLoad;
   private final DiskFile file;
   private final SegmentPatch patch;
@@ -95,6 +96,7 @@ public final class SegmentRewrite {
             log.config().indexIntervalBytes());
     this.path = segment.path();
     this.nextBaseOffset = log.compaction().nextBaseOffset(LogCompaction.shape(segment));
+    this.visibleStartOffset = log.tier().visibleStartOffset();
     this.abortedLoad = abortedLoad;
     this.offset = segment.baseOffset();
     this.file = segment.file().retain();
@@ -214,7 +216,9 @@ public final class SegmentRewrite {
 
   private void add(RecordBatch batch) throws IOException {
     output.orElseThrow().add(batch);
-    awaited.onBatch(batch);
+    if (batch.nextOffset() > visibleStartOffset) { // Deleted records need no marker.
+      awaited.onBatch(batch);
+    }
   }
 
   /** Of the batches that are written so far; not while a worker runs. */

@@ -134,9 +134,16 @@ final class CopySearch implements CopyCompaction.Steps {
     } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
       // The very same batches need no check, which reads the whole log before them.
       fill(copy, false, () -> fillIfMarked(copy));
+    } else if (isAllowed && mayHaveMovedMarkers(copy)) {
+      fill(copy, false, () -> fillIfCommitsAreMarked(copy));
     } else {
       fill(copy, isAllowed, () -> makeFit(copy));
     }
+  }
+
+  /** While this log gives records up, its markers are planned for the copies. */
+  private boolean mayHaveMovedMarkers(Copy copy) {
+    return givenUp.isEmpty() && rules.mayHaveMovedMarkers(range.startOffset(), copy);
   }
 
   private void fill(Copy copy, boolean mayDiffer, Runnable refused) {
@@ -217,6 +224,11 @@ final class CopySearch implements CopyCompaction.Steps {
 
   private void fillIfMarked(Copy copy) {
     repair.checkMarkers(copy, () -> fill(copy, true, () -> makeFit(copy)), () -> makeFit(copy));
+  }
+
+  private void fillIfCommitsAreMarked(Copy copy) {
+    repair.checkCommitMarkers(
+        copy, () -> fill(copy, true, () -> makeFit(copy)), () -> makeFit(copy));
   }
 
   private void onUnfitting() {

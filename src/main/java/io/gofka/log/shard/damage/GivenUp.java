@@ -76,7 +76,7 @@ record GivenUp(
     all.values().forEach(it -> batches.writeBytes(it.bytes(), it.start(), it.sizeInBytes()));
     if (copies.contains(start)) {
       // Nothing is known of the copies' compaction, but that it has acted on committed records.
-      var unknown = new Source(0, end, Math.max(end, log.highWatermark()), 0, true, 0);
+      var unknown = new Source(0, end, Math.max(end, log.highWatermark()), end, true, 0);
       return new Copy(start, end, batches, log.epochAt(end - 1), unknown);
     }
     // A replica that is compacted less far may need tombstones and markers that this log doesn't.

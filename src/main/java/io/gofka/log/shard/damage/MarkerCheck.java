@@ -2,20 +2,22 @@ package io.gofka.log.shard.damage;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.partition.AwaitedMarkers;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Checks that a compacted log keeps a commit marker for its transactional records if a repair takes
- * a copy: the last of the {@link io.gofka.log.partition.CopyRules}. Such records aren't aborted,
- * because compaction and the copy's source remove aborted records. For one repair.
+ * Checks that a log keeps a commit marker for its transactional records if a repair takes a copy:
+ * the last of the {@link io.gofka.log.partition.CopyRules}. For one repair.
  */
 final class MarkerCheck {
   private final SegmentRepair.Parts parts;
@@ -27,6 +29,14 @@ final class MarkerCheck {
   // The earlier segments are read only once; this is how far.
   private long earlierEndOffset;
   private Optional<CopyWalk> walk = Optional.empty();
+  private boolean isCancelled;
+
+  /** An aborted or open transaction; its last offset is that of its marker. */
+  private record Uncommitted(long producerId, long firstOffset, long lastOffset) {
+    boolean contains(long producer, long offset) {
+      return producer == producerId && firstOffset <= offset && offset < lastOffset;
+    }
+  }
 
   /**
    * @param baseOffset of the segment that is repaired
@@ -45,10 +55,44 @@ final class MarkerCheck {
   }
 
   /**
+   * For compacted batches. Their records aren't aborted, because compaction and the copy's source
+   * remove aborted records.
+   *
    * @param copy would continue the new segment
    * @param passed also gets false if earlier segments are damaged
    */
   void run(Copy copy, Consumer<Boolean> passed) {
+    afterEarlier(passed, () -> new Lookahead(copy, List.of(), log.highWatermark(), passed).start());
+  }
+
+  /** The same for batches among which are records of aborted or open transactions. */
+  void runForCommitted(Copy copy, Consumer<Boolean> passed) {
+    Runnable lookAhead =
+        () -> {
+          if (!isCancelled) {
+            new Lookahead(copy, uncommittedIn(copy), log.batchesEndOffset(), passed).start();
+          }
+        };
+    afterEarlier(passed, () -> parts.aborts().load(partition, copy.startOffset(), lookAhead));
+  }
+
+  /** Without aborted transactions that can't be loaded yet; then a later attempt passes. */
+  private List<Uncommitted> uncommittedIn(Copy copy) {
+    List<Uncommitted> all = new ArrayList<>();
+    if (log.reader().abortsToLoad(copy.startOffset(), copy.endOffset()).isEmpty()) {
+      for (AbortedTransaction each : log.reader().aborted(copy.startOffset(), copy.endOffset())) {
+        all.add(new Uncommitted(each.producerId(), each.firstOffset(), each.lastOffset()));
+      }
+    }
+    for (ActiveProducer each : log.producers().describe()) {
+      if (each.transactionFirstOffset() >= 0) {
+        all.add(new Uncommitted(each.producerId(), each.transactionFirstOffset(), Long.MAX_VALUE));
+      }
+    }
+    return all;
+  }
+
+  private void afterEarlier(Consumer<Boolean> passed, Runnable then) {
     read(
         earlierEndOffset,
         baseOffset,
@@ -56,7 +100,7 @@ final class MarkerCheck {
         isRead -> {
           if (isRead && !log.damage().existsBefore(baseOffset)) {
             earlierEndOffset = baseOffset;
-            new Lookahead(copy, passed).start();
+            then.run();
           } else {
             passed.accept(false);
           }
@@ -65,6 +109,7 @@ final class MarkerCheck {
 
   /** Nothing is called afterwards. */
   void cancel() {
+    isCancelled = true;
     walk.ifPresent(CopyWalk::cancel);
   }
 
@@ -83,18 +128,24 @@ final class MarkerCheck {
   /** Follows the transactions that reach into the copy, up to their markers. */
   private final class Lookahead {
     private final Copy copy;
+    private final List<Uncommitted> uncommitted;
+    private final long markersEndOffset;
     private final Consumer<Boolean> passed;
     private final Set<Long> awaiting = written.producers(earlier.producers(Set.of()));
     private boolean wouldAbort;
 
-    Lookahead(Copy copy, Consumer<Boolean> passed) {
+    Lookahead(
+        Copy copy, List<Uncommitted> uncommitted, long markersEndOffset, Consumer<Boolean> passed) {
       this.copy = copy;
+      this.uncommitted = uncommitted;
+      this.markersEndOffset = markersEndOffset;
       this.passed = passed;
     }
 
     void start() {
+      awaiting.removeIf(producerId -> isUncommitted(producerId, copy.startOffset() - 1));
       copy.verifiedBatches().orElse(List.of()).forEach(this::onBatch);
-      long endOffset = awaiting.isEmpty() ? 0 : log.highWatermark();
+      long endOffset = awaiting.isEmpty() ? 0 : markersEndOffset;
       read(
           copy.endOffset(),
           endOffset,
@@ -117,9 +168,16 @@ final class MarkerCheck {
         if (marker.isPresent() && awaiting.remove(batch.producerId())) {
           wouldAbort |= marker.get().type() == EndTxnMarker.Type.ABORT;
         }
-      } else if (batch.isTransactional() && batch.recordsCount() > 0) {
+      } else if (batch.isTransactional()
+          && batch.recordsCount() > 0
+          && batch.nextOffset() > log.tier().visibleStartOffset()
+          && !isUncommitted(batch.producerId(), batch.lastOffset())) {
         awaiting.add(batch.producerId());
       }
+    }
+
+    private boolean isUncommitted(long producerId, long offset) {
+      return uncommitted.stream().anyMatch(each -> each.contains(producerId, offset));
     }
   }
 }

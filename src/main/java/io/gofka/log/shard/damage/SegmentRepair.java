@@ -322,6 +322,11 @@ final class SegmentRepair {
     markers.run(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
   }
 
+  void checkCommitMarkers(Copy copy, Runnable passed, Runnable failed) {
+    isAsking = true;
+    markers.runForCommitted(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
+  }
+
   private void install(Indexed indexed) {
     long gapOffsets = gaps.stream().mapToLong(gap -> gap.endOffset() - gap.startOffset()).sum();
     if (gapOffsets > 0 && gapOffsets < givenUp.map(lost -> lost.countIn(segment)).orElse(0L)) {

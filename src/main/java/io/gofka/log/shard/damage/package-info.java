@@ -33,7 +33,9 @@
  *   <li>A log for which no copy fits is set aside only if {@code min.insync.replicas} other
  *       replicas are in sync, one of them undamaged. Until then, a damaged leader hands over to an
  *       undamaged replica.
- *   <li>When offsets are given up, lost transaction markers are written anew.
+ *   <li>When offsets are given up, lost transaction markers are written anew, perhaps at other
+ *       offsets. A later repair refuses a copy that would leave committed records without a marker.
+ *       That check reads the log up to the damage.
  *   <li>If all replicas of a compacted partition are damaged, a tombstone may be damaged on one
  *       replica and expired on the others. {@code gofka scrub --give-up} then offers to take a copy
  *       that doesn't fit, for one segment in each run. No key loses its value, but a deleted key

@@ -15,6 +15,7 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.partition.Cleanings;
+import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -200,6 +201,27 @@ class CompactedRepairTest {
     shards.broker(1).restart();
     shards.assertRepaired();
     assertEquals(expected, KeyValues.of(shards.batches(1)));
+  }
+
+  @Test
+  void repairOfDeletedRecordsEndsIfTheAbortedTransactionsAreDamagedToo() throws IOException {
+    stop();
+    start(1);
+    configure("compact,delete", 0);
+    shards.putInTransaction(7, "key");
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    finishSegment();
+    shards.cluster.deleteBefore(shards.id, marker + 1);
+    shards.broker(1).restart();
+    shards.flip(1, marker, IN_RECORDS);
+    var disk = shards.broker(1).disk();
+    disk.flip(disk.files(LogFiles.INDEX).get(0), IndexFile.HEADER_BYTES, 0);
+
+    assertTrue(compact(1));
+    shards.cluster.advance(2_000);
+
+    assertTrue(disk.hasRot(shards.log(1).segments().get(0).path()));
+    assertEquals(List.of(), disk.files(LogFiles.CLEANED));
   }
 
   @Test

@@ -151,4 +151,87 @@ class RepairAfterGiveUpTest {
             .map(RecordBatch::recordsCount)
             .toList());
   }
+
+  /**
+   * The leader restores the commit marker of offset 20 at offset 1. Before the follower has
+   * repaired its log, its disk reads both offsets again.
+   */
+  private void moveMarkerOnlyOnTheLeader() {
+    shards.putInTransaction(7, "committed");
+    shards.append(19);
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    shards.age();
+    for (int broker = 1; broker <= 2; broker++) {
+      shards.flip(broker, 1, IN_RECORDS);
+      shards.flip(broker, 20, IN_RECORDS);
+    }
+    shards.scrub(1);
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.isolate(2);
+    shards.cluster.advance(5_000);
+    assertEquals(List.of(), shards.damage(1));
+    shards.broker(2).disk().removeRot();
+  }
+
+  private List<Long> markers(int broker) throws IOException {
+    return shards.batches(broker).stream()
+        .filter(RecordBatch::isControl)
+        .map(RecordBatch::baseOffset)
+        .toList();
+  }
+
+  @Test
+  void recordThatIsReadableAgainDoesNotDisplaceARestoredMarker() throws IOException {
+    moveMarkerOnlyOnTheLeader();
+    shards.broker(1).restart();
+    shards.flip(1, 1, IN_RECORDS);
+    shards.scrub(1);
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(List.of(1L), markers(1));
+    assertEquals(List.of("1-2"), shards.damage(1));
+  }
+
+  @Test
+  void gapDoesNotReplaceAMarkerThatWasRestoredAtARecordThatIsReadableAgain() throws IOException {
+    moveMarkerOnlyOnTheLeader();
+    shards.flip(2, 20, IN_RECORDS);
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(List.of(20L), markers(2));
+    for (int i = 0; i < 16; i++) {
+      shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS / 5);
+    }
+    shards.cluster.lead("t", 1, 2, 1); // As the controller does for an offline replica.
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+    assertEquals(List.of(1L), markers(2), "the log is copied again");
+  }
+
+  @Test
+  void followerTakesAGapWithinTransactionsThatAreNotCommitted() throws IOException {
+    shards.putInTransaction(8, "open");
+    long aborted = abortBetweenRecords();
+
+    giveUp(aborted + 2, 1, 2);
+
+    assertRepairRestores(2, shards.broker(1).bytes(shards.id));
+  }
+
+  @Test
+  void followerTakesAGapAtTheMarkerOfDeletedRecords() throws IOException {
+    shards.putInTransaction(7, "deleted");
+    shards.append(6);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    shards.cluster.deleteBefore(shards.id, 2);
+
+    giveUp(marker, 1, 2);
+
+    shards.assertRepaired();
+  }
 }

@@ -11,10 +11,10 @@ import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.verify.Recovery;
+import io.gofka.mirror.verify.Recovery.Action;
 import io.gofka.mirror.verify.Recovery.Gap;
 import io.gofka.mirror.verify.Recovery.Plan;
 import io.gofka.mirror.verify.Recovery.Promoted;
-import io.gofka.mirror.verify.Recovery.UnsureKeys;
 import io.gofka.platform.config.NamePattern;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.tools.admin.Tools;
@@ -69,8 +69,15 @@ final class RecoverRecords implements Callable<Integer> {
       names = "--unsure-keys",
       paramLabel = "ACTION",
       description =
-          "For keys of compacted topics that only one cluster has, if a tombstone may have expired in the other cluster: refuse, append the source's values, or skip the keys. Default: refuse.")
-  private UnsureKeys unsureKeys = UnsureKeys.REFUSE;
+          "For keys of compacted topics whose last value the logs don't tell: refuse, append the source's values and deletions, or skip the keys. Default: refuse.")
+  private Action unsureKeys = Action.REFUSE;
+
+  @Option(
+      names = "--old-records",
+      paramLabel = "ACTION",
+      description =
+          "For records whose offset or timestamp retention has passed here: refuse, append, or skip. Default: refuse.")
+  private Action oldRecords = Action.REFUSE;
 
   @Override
   public Integer call() {
@@ -112,7 +119,7 @@ final class RecoverRecords implements Callable<Integer> {
       if (!options.isDryRun()) {
         recovery.fenceEarlierRuns();
       }
-      Plan plan = recovery.plan(withTimes(chosen, mirror, askedAtMs), unsureKeys);
+      Plan plan = recovery.plan(withTimes(chosen, mirror, askedAtMs), unsureKeys, oldRecords);
       if (!leftOut.isEmpty() || !plan.notes().isEmpty()) {
         connection.noteProblem();
       }
@@ -192,7 +199,7 @@ final class RecoverRecords implements Callable<Integer> {
         .forEach(
             (partition, keys) ->
                 lines.add(
-                    "%s gets tombstones for %s that the source has deleted."
+                    "%s gets tombstones for %s that the source no longer has."
                         .formatted(partition, Counts.of(keys, "key"))));
     lines.addAll(plan.notes());
     plan.groups()

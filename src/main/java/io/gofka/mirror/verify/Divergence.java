@@ -128,7 +128,7 @@ final class Divergence {
     return ofSource.all();
   }
 
-  /** Values here that the source has had, and has removed by compaction. */
+  /** Values here that the source has had, and has compacted or lost. */
   OffsetSet removedAtSource() {
     return removedAtSource;
   }

@@ -20,20 +20,32 @@ import java.util.function.Predicate;
  * <p>Missing are the source's records after the {@link Divergence}. A record that a recovery has
  * carried over, in either direction, names its {@link Origin}, and isn't missing.
  *
+ * <p>A missing record is <i>old</i> if retention has passed its offset or its timestamp here.
+ *
  * <p>In a compacted topic, only a key's last value is missing, and only if the copy has no newer
- * value. A deletion is missing if the source has had a key's last value here, and has no record of
- * the key any more. A key that only one side has is <i>unsure</i> if the other side may have had a
- * tombstone for it, which has expired.
+ * value. A key is <i>unsure</i> in these cases:
+ *
+ * <ul>
+ *   <li>Only one side has the key, and the other side may have had a tombstone that has expired.
+ *   <li>The source has had the key's last value here, and has no record of the key any more. It has
+ *       deleted the key, or has lost the record.
+ *   <li>The key's record here may be a copy or newer, because the source lacks that offset.
+ * </ul>
  */
 final class MissingRecords {
   /**
    * @param deletes whether retention moves the start of the log
+   * @param keptFromMs retention may delete records with an earlier timestamp here
    * @param maxKeys held at a time; further keys take further passes
    * @param outlivesTombstones whether a tombstone that only this side has had can have expired by
    *     now. It is asked after the reading, which may take long.
    */
   record Rules(
-      boolean compacts, boolean deletes, int maxKeys, Predicate<Side> outlivesTombstones) {}
+      boolean compacts,
+      boolean deletes,
+      long keptFromMs,
+      int maxKeys,
+      Predicate<Side> outlivesTombstones) {}
 
   private record Last(long offset, long timestampMs) {}
 
@@ -46,13 +58,13 @@ final class MissingRecords {
 
   // Offsets at the source.
   private final OffsetSet missing;
+  private final OffsetSet old = new OffsetSet();
   private final OffsetSet unsureAtSource = new OffsetSet();
 
   // Offsets here.
   private final OffsetSet deleted = new OffsetSet();
   private final OffsetSet unsureHere;
 
-  private long expired;
   private long replaced;
 
   /** Reads both logs. */
@@ -64,15 +76,13 @@ final class MissingRecords {
     this.missing = divergence.maybeUncopied();
     this.unsureHere = divergence.maybeRemovedAtSource();
     dropRecovered();
-    dropExpiredAndReturning();
+    dropReturningAndFindOld();
     if (rules.compacts) {
-      withLastValues(source, missing, this::dropReplaced);
-      deleted.addAll(divergence.removedAtSource());
-      keepKeysOfOneSide(here, deleted, source);
+      var contested = new OffsetSet();
+      withLastValues(source, missing, lastByKey -> dropReplaced(lastByKey, contested));
       findUnsureAtSource();
-    }
-    if (rules.compacts && rules.outlivesTombstones.test(Side.SOURCE)) {
-      keepKeysOfOneSide(here, unsureHere, source);
+      unsureAtSource.addAll(contested);
+      findUnsureHere();
     } else {
       unsureHere.clear();
     }
@@ -95,7 +105,7 @@ final class MissingRecords {
   }
 
   /** A record would return if a recovery has carried it from here to the source. */
-  private void dropExpiredAndReturning() {
+  private void dropReturningAndFindOld() {
     CommittedLog.Cursor originals = here.cursor();
     for (StoredRecord record : records()) {
       Origin origin = Origin.in(record).orElse(null);
@@ -105,34 +115,54 @@ final class MissingRecords {
           && here.spans(origin.offset())
           && isOriginal(originals.at(origin.offset()), origin)) {
         missing.remove(record.offset());
-      } else if (rules.deletes && firstOffset < here.start()) {
-        missing.remove(record.offset());
-        expired++;
+      } else if (rules.deletes && (firstOffset < here.start() || isExpired(record))) {
+        old.add(record.offset());
       }
     }
+  }
+
+  private boolean isExpired(StoredRecord record) {
+    return record.timestampMs() != NO_TIMESTAMP && record.timestampMs() < rules.keptFromMs;
   }
 
   private static boolean isOriginal(Optional<Entry> entry, Origin origin) {
     return entry.flatMap(Entry::record).map(Origin::of).equals(Optional.of(origin));
   }
 
-  private void dropReplaced(Map<UUID, Last> lastByKey) {
-    for (StoredRecord record : here.records(divergence.commonEnd())) {
-      Last last = record.key() == null ? null : lastByKey.get(keyOf(record));
-      if (last != null
-          && missing.contains(last.offset)
-          && Origin.in(record).isEmpty()
-          && isNewer(record, last)) {
+  /**
+   * A record at a low offset may be a copy whose original the source has compacted. Producers
+   * choose the timestamps, so a later timestamp keeps such a record, but leaves its key contested.
+   */
+  private void dropReplaced(Map<UUID, Last> lastByKey, OffsetSet contested) {
+    for (StoredRecord own : here.records(divergence.commonEnd())) {
+      Last last = own.key() == null ? null : lastByKey.get(keyOf(own));
+      if (last == null || Origin.in(own).isPresent()) {
+        continue;
+      }
+      boolean isNewer = own.offset() >= Math.min(divergence.firstConflict(), last.offset);
+      if (isNewer) {
+        contested.remove(last.offset);
+      } else {
+        contested.add(last.offset);
+      }
+      if (missing.contains(last.offset) && (isNewer || own.timestampMs() > last.timestampMs)) {
         missing.remove(last.offset);
         replaced++;
       }
     }
   }
 
-  /** A record at a lower offset may be a copy whose original the source has compacted. */
-  private boolean isNewer(StoredRecord own, Last ofSource) {
-    return own.offset() >= Math.min(divergence.firstConflict(), ofSource.offset)
-        || own.timestampMs() > ofSource.timestampMs;
+  /** If no tombstone can have expired at the source, a key that it lacks isn't deleted here. */
+  private void findUnsureHere() {
+    OffsetSet removed = divergence.removedAtSource();
+    keepKeysOfOneSide(here, removed, source);
+    if (rules.outlivesTombstones.test(Side.SOURCE)) {
+      keepKeysOfOneSide(here, unsureHere, source);
+      deleted.addAll(removed);
+    } else {
+      unsureHere.clear();
+    }
+    unsureHere.addAll(removed);
   }
 
   /** A tombstone takes its key's earlier records with it, so a key that is here had none. */
@@ -220,7 +250,7 @@ final class MissingRecords {
     return missing.stream().summaryStatistics();
   }
 
-  /** In place of those that have expired at the source. Each has the offset of the key's value. */
+  /** For the unsure keys that the source has removed. Each has the offset of the key's value. */
   Iterable<StoredRecord> tombstones() {
     return () ->
         new Flattened<>(
@@ -238,13 +268,15 @@ final class MissingRecords {
         List.of());
   }
 
+  boolean getsTombstone(long offsetHere) {
+    return deleted.contains(offsetHere);
+  }
+
   long tombstoneCount() {
     return deleted.stream().count();
   }
 
-  /**
-   * The last values of the unsure keys that this side has. The source's values count as missing.
-   */
+  /** A last record of each unsure key, from one of the two sides. */
   Iterable<StoredRecord> unsure(Side side) {
     return side == Side.SOURCE ? source.records(unsureAtSource) : here.records(unsureHere);
   }
@@ -253,8 +285,9 @@ final class MissingRecords {
     return unsureAtSource.stream().count() + unsureHere.stream().count();
   }
 
-  /** The values of unsure keys no longer count as missing. */
+  /** Unsure keys get neither values nor tombstones. */
   void skipUnsure() {
+    deleted.clear();
     unsureAtSource.stream().forEach(missing::remove);
   }
 
@@ -268,9 +301,24 @@ final class MissingRecords {
     return side == Side.SOURCE ? source.end() : here.end();
   }
 
-  /** Records before the copy's start, of which it isn't known whether they were copied. */
-  long expired() {
-    return expired;
+  long oldCount() {
+    return old.stream().filter(missing::contains).count();
+  }
+
+  /** Old records no longer count as missing. */
+  void skipOld() {
+    old.stream().forEach(missing::remove);
+    old.stream().forEach(unsureAtSource::remove);
+  }
+
+  /**
+   * Missing records that aren't old, if an earlier run's records may be deleted here. In a
+   * compacted topic, their keys are unsure instead.
+   */
+  long maybeRecoveredCount() {
+    return rules.compacts || here.start() <= divergence.commonEnd()
+        ? 0
+        : missing.stream().count() - oldCount();
   }
 
   /** Records whose key has a newer value in the copy. */

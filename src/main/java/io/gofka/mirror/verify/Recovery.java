@@ -56,17 +56,17 @@ public final class Recovery implements AutoCloseable {
    */
   public record Promoted(UUID id, OptionalLong completeAtMs) {}
 
-  /** What to do if a key that only one cluster has may have been deleted in the other cluster. */
-  public enum UnsureKeys {
+  /** What to do where the logs don't tell what is right. */
+  public enum Action {
     REFUSE,
-    /** Appends the source's values. */
+    /** Follows the source. */
     APPEND,
-    /** Leaves the keys as they are here. */
+    /** Leaves the records out. */
     SKIP
   }
 
   /**
-   * @param tombstones how many keys the source has deleted whose tombstones have expired there
+   * @param tombstones how many unsure keys the source has had, and lacks now
    * @param notes sentences on the records that are left out, or may be outdated
    */
   public record Plan(
@@ -125,7 +125,7 @@ public final class Recovery implements AutoCloseable {
   }
 
   /** Reads all records of both sides, and changes nothing. Call it once. */
-  public Plan plan(Map<String, Promoted> chosen, UnsureKeys choice) {
+  public Plan plan(Map<String, Promoted> chosen, Action unsureKeys, Action oldRecords) {
     topics.putAll(chosen);
     return reporting(
         () -> {
@@ -134,8 +134,8 @@ public final class Recovery implements AutoCloseable {
           }
           topics.keySet().stream()
               .filter(topic -> !topic.equals(TopicImage.SCHEMAS))
-              .forEach(this::compare);
-          settleUnsureKeys(choice);
+              .forEach(topic -> compare(topic, oldRecords));
+          settleUnsureKeys(unsureKeys);
           List<Gap> gaps = new ArrayList<>();
           Map<TopicPartition, Long> tombstones = new TreeMap<>();
           found.forEach(
@@ -157,12 +157,21 @@ public final class Recovery implements AutoCloseable {
     MissingRecords missing =
         find(
             new TopicPartition(TopicImage.SCHEMAS, 0),
-            new Rules(false, false, MAX_KEYS, any -> false));
+            new Rules(false, false, Long.MIN_VALUE, MAX_KEYS, any -> false));
     long schemas = 0;
+    long others = 0;
     for (StoredRecord record : missing.records()) {
-      boolean isSchema =
-          record.key() != null && new String(record.key(), UTF_8).contains("\"SCHEMA\"");
-      schemas += isSchema && record.value() != null ? 1 : 0;
+      String key = record.key() == null ? "" : new String(record.key(), UTF_8);
+      if (key.contains("\"SCHEMA\"") && record.value() != null) {
+        schemas++;
+      } else if (!key.contains("\"NOOP\"")) {
+        others++;
+      }
+    }
+    if (others > 0) {
+      notes.add(
+          "_schemas: left out %s with settings or deletions, from offset %s on. Repeat these changes in this cluster's registry."
+              .formatted(Counts.of(others, "record"), missing.offsets().getMin()));
     }
     if (schemas > 0) {
       throw new Stopped(
@@ -171,7 +180,7 @@ public final class Recovery implements AutoCloseable {
     }
   }
 
-  private void compare(String topic) {
+  private void compare(String topic, Action oldRecords) {
     int partitions = source.partitions(topic);
     int partitionsHere = here.partitions(topic);
     if (partitions > partitionsHere) {
@@ -187,10 +196,11 @@ public final class Recovery implements AutoCloseable {
     var rules =
         new Rules(
             compacts,
-            policy.contains("delete"),
+            policy.contains("delete") || !compacts,
+            policy.contains("delete") ? keptFromMs(topic) : Long.MIN_VALUE,
             MAX_KEYS,
             compacts ? outlivesTombstones(topic) : any -> false);
-    long expired = 0;
+    List<MissingRecords> all = new ArrayList<>();
     long replaced = 0;
     for (int i = 0; i < partitions; i++) {
       var partition = new TopicPartition(topic, i);
@@ -201,17 +211,48 @@ public final class Recovery implements AutoCloseable {
                 .formatted(topic, partitionsHere, partitions));
       }
       found.put(partition, missing);
-      expired += missing.expired();
+      all.add(missing);
       replaced += missing.replaced();
     }
     if (replaced > 0) {
       notes.add(
           "%s: left out %s with a newer value here.".formatted(topic, Counts.of(replaced, "key")));
     }
-    if (expired > 0) {
+    settleOldRecords(topic, all, oldRecords);
+  }
+
+  private long keptFromMs(String topic) {
+    long retentionMs = Long.parseLong(here.setting(topic, "retention.ms").orElse("-1"));
+    return retentionMs < 0 ? Long.MIN_VALUE : Clock.SYSTEM.timestampMs() - retentionMs;
+  }
+
+  private void settleOldRecords(String topic, List<MissingRecords> partitions, Action choice) {
+    long old = partitions.stream().mapToLong(MissingRecords::oldCount).sum();
+    long maybeRecovered = partitions.stream().mapToLong(MissingRecords::maybeRecoveredCount).sum();
+    List<String> refusals = new ArrayList<>();
+    if (old > 0) {
+      String records =
+          Counts.of(old, "record") + " that retention has passed here, whether copied or not";
       notes.add(
-          "%s: left out %s that retention has passed here, whether copied or not."
-              .formatted(topic, Counts.of(expired, "record")));
+          "%s: %s %s.".formatted(topic, choice == Action.SKIP ? "left out" : "appending", records));
+      refusals.add(
+          "The source's %s has %s. `--old-records skip` leaves these records out. To keep them, raise retention.ms here, and add `--old-records append`."
+              .formatted(topic, records));
+    }
+    if (maybeRecovered > 0) {
+      String doubt =
+          "%s: an earlier run may have appended %s, which this cluster may have deleted since."
+              .formatted(topic, Counts.of(maybeRecovered, "missing record"));
+      notes.add(doubt);
+      refusals.add(
+          doubt
+              + " If so, leave the topic out with --exclude. Each `--old-records` action but refuse appends these records.");
+    }
+    if (choice == Action.REFUSE && !refusals.isEmpty()) {
+      throw new Stopped(String.join(" ", refusals));
+    }
+    if (choice == Action.SKIP) {
+      partitions.forEach(MissingRecords::skipOld);
     }
   }
 
@@ -234,27 +275,27 @@ public final class Recovery implements AutoCloseable {
     return Long.parseLong(side.setting(topic, "delete.retention.ms").orElse("0"));
   }
 
-  private void settleUnsureKeys(UnsureKeys choice) {
+  private void settleUnsureKeys(Action choice) {
     long count = found.values().stream().mapToLong(MissingRecords::unsureCount).sum();
     if (count == 0) {
       return;
     }
     String keys = Counts.of(count, "key");
-    if (choice == UnsureKeys.REFUSE) {
+    if (choice == Action.REFUSE) {
       throw new Stopped(
-          "For %s that only one cluster has, the other cluster may have had a tombstone that has expired: %s%s. `--unsure-keys skip` lists these keys, and leaves them as they are here. Or write tombstones here for the keys that are deleted, and recover the others with `--unsure-keys append`."
+          "The logs don't tell the last value of %s, because compaction has removed records or tombstones: %s%s. `--unsure-keys skip` lists these keys, and leaves them as they are here. `--unsure-keys append` follows the source, also with tombstones; before that, write the right value or a tombstone here for each key that must not follow the source."
               .formatted(
                   keys,
                   String.join("; ", unsureKeys(MAX_KEYS_IN_REFUSAL)),
                   count > MAX_KEYS_IN_REFUSAL ? "; and more" : ""));
     }
-    if (choice == UnsureKeys.SKIP) {
+    if (choice == Action.SKIP) {
       found.values().forEach(MissingRecords::skipUnsure);
     }
     notes.add(
-        "%s %s that only one cluster has, and that the other cluster may have deleted%s:"
+        "%s %s whose last value the logs don't tell%s:"
             .formatted(
-                choice == UnsureKeys.SKIP ? "Skipping" : "Keeping",
+                choice == Action.SKIP ? "Skipping" : "Accepting",
                 keys,
                 count > MAX_LISTED_KEYS ? "; the first " + Counts.text(MAX_LISTED_KEYS) : ""));
     unsureKeys(MAX_LISTED_KEYS).forEach(key -> notes.add("  " + key));
@@ -273,7 +314,7 @@ public final class Recovery implements AutoCloseable {
                       record.topic(),
                       record.partition(),
                       record.offset(),
-                      side == Side.SOURCE ? "at the source" : "here"));
+                      place(missing, side, record.offset())));
           if (keys.size() == limit) {
             return keys;
           }
@@ -281,6 +322,13 @@ public final class Recovery implements AutoCloseable {
       }
     }
     return keys;
+  }
+
+  private static String place(MissingRecords missing, Side side, long offset) {
+    if (side == Side.SOURCE) {
+      return "at the source";
+    }
+    return missing.getsTombstone(offset) ? "here, deleted or lost at the source" : "here";
   }
 
   private MissingRecords find(TopicPartition partition, Rules rules) {

@@ -2,6 +2,7 @@ package io.gofka.mirror.verify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Header;
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.Test;
 
 /** The judge is a model that knows where the promotion was. */
 class MissingRecordsTest {
-  private static final Rules PLAIN = new Rules(false, true, 2, any -> false);
-  private static final Rules COMPACTED = new Rules(true, false, 2, any -> false);
-  private static final Rules EXPIRING = new Rules(true, false, 2, any -> true);
+  private static final Rules PLAIN = new Rules(false, true, 0, 2, any -> false);
+  private static final Rules COMPACTED = new Rules(true, false, 0, 2, any -> false);
+  private static final Rules EXPIRING = new Rules(true, false, 0, 2, any -> true);
 
   private long clockMs;
 
@@ -215,7 +216,7 @@ class MissingRecordsTest {
   }
 
   @Test
-  void recordsThatRetentionHasPassedAreCountedAndNotSent() {
+  void recordsThatRetentionHasPassedAreCountedAndCanBeSkipped() {
     var source = new Log();
     List.of("a", "b", "c").forEach(value -> source.add(0, false, "k", value));
     Log here = source.promotedAt(1);
@@ -224,8 +225,44 @@ class MissingRecordsTest {
 
     var missing = new MissingRecords(source.view(), here.view(), PLAIN);
 
+    assertEquals(2, missing.oldCount());
+    assertEquals(List.of("a", "b", "c"), values(missing.records()));
+    missing.skipOld();
     assertEquals(List.of("c"), values(missing.records()));
-    assertEquals(2, missing.expired());
+  }
+
+  @Test
+  void keyIsUnsureIfRetentionMayHaveDeletedItsTombstoneHere() {
+    var source = new Log();
+    List.of("a", "b", "closed").forEach(key -> source.add(0, false, key, "v"));
+    Log here = source.promotedAt(1);
+    here.add(100, false, "closed", null);
+    here.start = 2;
+
+    var missing =
+        new MissingRecords(source.view(), here.view(), new Rules(true, true, 0, 2, any -> false));
+    missing.skipOld();
+
+    assertEquals(1, missing.unsureCount());
+    assertEquals("closed", key(missing.unsure(Side.SOURCE).iterator().next()));
+  }
+
+  @Test
+  void keyThatADamagedSourceHasLostIsUnsureAndStays() {
+    for (Rules rules : List.of(COMPACTED, EXPIRING)) {
+      var source = new Log();
+      source.add(0, false, "lost", "copied");
+      source.add(0, false, "kept", "copied");
+      Log here = source.promotedAt(2);
+      source.entries.remove(0);
+
+      var missing = new MissingRecords(source.view(), here.view(), rules);
+      here.recoverFrom(source, rules);
+
+      assertEquals(1, missing.unsureCount());
+      assertEquals(rules.equals(EXPIRING) ? 1 : 0, missing.tombstoneCount());
+      assertEquals(Map.of("lost", "copied", "kept", "copied"), table(here.records()));
+    }
   }
 
   @Test
@@ -234,7 +271,11 @@ class MissingRecordsTest {
     int unsureKeys = 0;
     for (int seed = 0; seed < 5_000; seed++) {
       var random = new Random(seed);
-      Supplier<String> values = () -> random.nextInt(3) == 0 ? null : "v" + clockMs;
+      Supplier<String> values =
+          () -> {
+            clockMs = random.nextLong(1L << 50); // Producers choose the timestamps.
+            return random.nextInt(3) == 0 ? null : "v" + clockMs;
+          };
       var source = new Log();
       source.write(random, 0, random.nextInt(30), values);
       Log here = source.promotedAt(random.nextLong(source.end + 1));
@@ -250,6 +291,9 @@ class MissingRecordsTest {
       here.recoverFrom(source, EXPIRING);
 
       Map<String, String> wanted = table(history);
+      for (StoredRecord tombstone : missing.tombstones()) {
+        assertFalse(wanted.containsKey(key(tombstone)), "seed " + seed);
+      }
       for (Side side : Side.values()) {
         missing.unsure(side).forEach(it -> wanted.compute(key(it), (key, any) -> before.get(key)));
       }

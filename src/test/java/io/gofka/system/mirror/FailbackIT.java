@@ -200,11 +200,10 @@ class FailbackIT {
 
       ForkedProcess.Result refused = fixture.run("recover", "old", "--yes");
       assertEquals(1, refused.exitCode(), refused::all);
-      assertTrue(refused.err().matches("(?s).* 2 keys .*closed.*joined.*"), refused::all);
+      assertTrue(refused.err().matches("(?s).* 3 keys, .*closed.*joined.*left.*"), refused::all);
 
       fixture.mirror("recover", "old", "--yes", "--unsure-keys", "skip");
-      Await.until("left is deleted", () -> !table("customers").containsKey("left"));
-      assertEquals(Map.of("kept", "copied", "other", "any"), table("customers"));
+      assertEquals(Map.of("left", "copied", "kept", "copied", "other", "any"), table("customers"));
 
       standby.set("customers", "min.compaction.lag.ms", "86400000");
       send(atStandby, "customers", "closed=null");

@@ -29,7 +29,8 @@ import java.util.function.Predicate;
  *   <li>Only one side has the key, and the other side may have had a tombstone that has expired.
  *   <li>The source has had the key's last value here, and has no record of the key any more. It has
  *       deleted the key, or has lost the record.
- *   <li>The key's record here may be a copy or newer, because the source lacks that offset.
+ *   <li>The key has another value here, which may be a copy or newer, because the source lacks that
+ *       offset.
  * </ul>
  */
 final class MissingRecords {
@@ -47,7 +48,7 @@ final class MissingRecords {
       int maxKeys,
       Predicate<Side> outlivesTombstones) {}
 
-  private record Last(long offset, long timestampMs) {}
+  private record Last(long offset, long timestampMs, long checksum) {}
 
   private static final long NO_TIMESTAMP = -1;
 
@@ -140,7 +141,7 @@ final class MissingRecords {
         continue;
       }
       boolean isNewer = own.offset() >= Math.min(divergence.firstConflict(), last.offset);
-      if (isNewer) {
+      if (isNewer || Origin.of(own).checksum() == last.checksum) {
         contested.remove(last.offset);
       } else {
         contested.add(last.offset);
@@ -224,7 +225,8 @@ final class MissingRecords {
         }
         if (next.isEmpty() && offsets.contains(record.offset())) {
           if (lastByKey.size() < rules.maxKeys) {
-            lastByKey.put(key, new Last(record.offset(), record.timestampMs()));
+            lastByKey.put(
+                key, new Last(record.offset(), record.timestampMs(), Origin.of(record).checksum()));
           } else {
             next = OptionalLong.of(record.offset());
           }

@@ -248,6 +248,20 @@ class MissingRecordsTest {
   }
 
   @Test
+  void valueThatMayBeACopyOrNewerIsUnsureUnlessTheSourceHasTheSame() {
+    var source = new Log();
+    List.of("first", "last").forEach(value -> source.add(0, false, "k", value));
+    source.compactBefore(source.end);
+
+    for (String value : List.of("own", "last")) {
+      var here = new Log();
+      here.add(100, false, "k", value);
+      var missing = new MissingRecords(source.view(), here.view(), COMPACTED);
+      assertEquals(value.equals("own") ? 1 : 0, missing.unsureCount(), value);
+    }
+  }
+
+  @Test
   void keyThatADamagedSourceHasLostIsUnsureAndStays() {
     for (Rules rules : List.of(COMPACTED, EXPIRING)) {
       var source = new Log();

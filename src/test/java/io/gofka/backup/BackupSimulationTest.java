@@ -126,8 +126,8 @@ class BackupSimulationTest {
     }
 
     /**
-     * A jump back is longer than the whole run, and a point lies between two jumps. Otherwise, the
-     * clock may show only a shorter pause, which nothing can notice.
+     * A jump back may be so short that the clock shows only a shorter pause. A point lies between
+     * two jumps.
      */
     private void maybeJump() {
       if (random.nextInt(8) > 0 || fixture.writtenAtMs.size() == pointsAtJump) {
@@ -137,7 +137,7 @@ class BackupSimulationTest {
       long sizeMs =
           isForward
               ? random.nextLong(random.nextBoolean() ? 2 * DAY_MS : 400 * DAY_MS)
-              : -random.nextLong(100 * DAY_MS, 400 * DAY_MS);
+              : -random.nextLong(random.nextBoolean() ? 2 * DAY_MS : 400 * DAY_MS);
       Runnable jump =
           () -> {
             cluster.clockErrorMs += sizeMs;

@@ -4,17 +4,22 @@ import static io.gofka.backup.BackupFixture.DAY_MS;
 import static io.gofka.backup.BackupFixture.HOUR_MS;
 import static io.gofka.backup.restore.Selection.EVERYTHING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.backup.format.PointName;
+import io.gofka.backup.restore.RestorePlan;
 import io.gofka.backup.run.Round;
 import io.gofka.backup.store.Backup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
+import io.gofka.protocol.record.RecordBatch;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,23 +136,64 @@ class WrongClockTest {
     assertEquals(List.of(), fixture.bucket.keys().stream().filter(future::contains).toList());
   }
 
-  @Test
-  void tombstoneIsNotMissedWhenTheClockIsSetBackDuringAPause() {
+  /** After a pause of two hours, the clock shows a minute before the last round, or after it. */
+  @ParameterizedTest
+  @ValueSource(longs = {-60_000, 60_000})
+  void tombstoneIsNotMissedWhenTheClockIsSetBackDuringAPause(long shownPauseMs) {
     SimulatedSource table = cluster.log(new TopicPartition("table", 0));
-    IntStream.range(0, 20).forEach(i -> table.produce(false));
-    table.endTransactions();
+    table.produce("deleted", Optional.of("value"));
+    table.produce("kept", Optional.of("value"));
     rounds(2);
-    IntStream.range(0, 50).forEach(i -> table.produce(false));
-    table.endTransactions();
+    table.produce("deleted", Optional.empty());
+    table.produce("new", Optional.of("value"));
     for (int cleaning = 0; cleaning < 2; cleaning++) {
-      table.settle();
       table.compact(cluster.trueTimestampMs(), cluster.deleteRetentionMs);
       cluster.pass(HOUR_MS);
     }
-    cluster.clockErrorMs = -2 * HOUR_MS - 60_000;
+    cluster.clockErrorMs = shownPauseMs - 2 * HOUR_MS;
+    assertTrue(fixture.round().name().isComplete());
 
-    String warnings = fixture.round().point().warnings().toString();
-    assertTrue(warnings.contains("table-0 was copied again"), warnings);
+    SimulatedTarget target = fixture.target();
+    fixture.restore(target, EVERYTHING);
+    assertEquals(
+        List.of(1L, 3L),
+        target.topics.get("table").logs.get(0).batches.stream()
+            .filter(batch -> batch.recordsCount() > 0)
+            .map(RecordBatch::baseOffset)
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10_000, 2 * HOUR_MS})
+  void pointsOfTwoCommandsWithDifferentClocksExpire(long behindMs) {
+    fixture.hasOneClock = false;
+    for (int hour = 0; hour < KEPT_HOURS + 36; hour++) {
+      cluster.clockErrorMs = 0;
+      round();
+      cluster.clockErrorMs = -behindMs;
+      written.add(fixture.round().name());
+    }
+    int hours = points().size() / 2;
+    assertTrue(hours > KEPT_HOURS && hours <= KEPT_HOURS + 24, hours + " hours of points");
+  }
+
+  @Test
+  void planNamesTheOtherPointOfATimeThatTheClockHasShownTwice() {
+    cluster.clockErrorMs = 3 * HOUR_MS + 600_000;
+    PointName early = round().name();
+    round();
+    cluster.clockErrorMs = 0;
+    round();
+    PointName late = round().name();
+    round();
+
+    String other = "use --at " + Instant.ofEpochMilli(late.timestampMs());
+    var soonAfter = new PointName(0, early.timestampMs() + 60_000, 0, true);
+    RestorePlan plan = fixture.plan(fixture.target(), BackupFixture.at(soonAfter));
+    assertEquals(early, plan.point());
+    assertTrue(plan.notes().toString().contains(other), plan.notes().toString());
+    RestorePlan exact = fixture.plan(fixture.target(), BackupFixture.at(early));
+    assertFalse(exact.notes().toString().contains("--at"), exact.notes().toString());
   }
 
   @ParameterizedTest

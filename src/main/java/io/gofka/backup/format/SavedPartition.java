@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 /**
  * A partition in a point.
  *
- * @param completeAtMs wall clock: when the copy began, or last had all records; 0 if unknown, and
- *     -1 if the copy may lack deletions
+ * @param completeAtMs wall clock: when the copy began, or last had all records; -1 if the copy may
+ *     lack deletions
  * @param lastBatch what the next round compares with the cluster's log
  * @param marks ascending. Pieces in packs before the first mark don't belong to the partition.
  */

@@ -33,13 +33,6 @@ public record SavedTopic(
     return new SavedTopic(name, id, replicas, otherProblem, settings, chain, partitions);
   }
 
-  /** For a clock that has gone back, and so can't tell for how long the copy has been behind. */
-  public SavedTopic withoutCompletionTimes() {
-    var unknown =
-        partitions.stream().map(it -> it.mayLackDeletions() ? it : it.completeAt(0)).toList();
-    return new SavedTopic(name, id, replicas, problem, settings, chain, unknown);
-  }
-
   /** The number of the first pack that the topic needs; beyond the last pack if it needs none. */
   public long firstNumber() {
     return partitions.stream()

@@ -14,11 +14,13 @@
  * <p>HASH is the first 8 bytes of the SHA-256 of the topic's name. CHAIN and ID are random, and
  * PREVIOUS is the ID of the pack before, or 0. These four have 16 hexadecimal digits. NUMBER has 12
  * decimal digits and counts from 1. Killed or overlapping runs leave several packs with one NUMBER.
- * The right packs are found from the point's last pack backwards.
+ * The right packs are found from the point's last pack backwards. In a folder, a file that ends in
+ * .tmp is half-written, and must be ignored.
  *
  * <p>If a point's TIME is not later than its predecessor's, the clock has gone back, and a new
  * <i>clock epoch</i> begins. From epoch 1 on, the decimal epoch follows the point's ID, as in
- * TIME-ID-1.point. The order of points is by epoch, and then by TIME.
+ * TIME-ID-1.point. The order of points is by epoch, then by TIME, and then by ID as a signed
+ * number.
  *
  * <h2>Bytes</h2>
  *
@@ -66,7 +68,7 @@
  *   list     partitions, by their index
  *     int64    start offset; it may lie inside a batch
  *     int64    end offset
- *     int64    when the copy began, or last had all records of the partition; 0 if unknown;
+ *     int64    when the copy began, or last had all records of the partition;
  *              -1 in an incomplete topic if the copy may lack deletions and must not be continued
  *     bool     whether the header of the last batch follows: int64 base offset, int64 last offset,
  *              int64 producer id, int16 producer epoch, int32 base sequence, int64 CRC

@@ -98,6 +98,7 @@ public final class RestorePlanner {
         if (!lack.isEmpty()) {
           notes.add("Later points are passed over. " + lack);
         }
+        selection.atMs().ifPresent(atMs -> noteRepeatedTime(name, atMs));
         return name;
       }
       lack = lack.isEmpty() ? "The point " + name + " doesn't suffice: " + missing.get() : lack;
@@ -107,6 +108,23 @@ public final class RestorePlanner {
         lack.isEmpty()
             ? "The backup has no point of that time or before; `gofka backup list` shows the times."
             : "No point has what you ask for. " + lack);
+  }
+
+  /** Only the user knows which clock was right. A point's own time names that point. */
+  private void noteRepeatedTime(PointName chosen, long atMs) {
+    List<PointName> candidates = backup.lastCompleteBefore(atMs);
+    if (candidates.size() > 1 && chosen.timestampMs() != atMs) {
+      candidates.stream()
+          .filter(other -> other.clockEpoch() != chosen.clockEpoch())
+          .findFirst()
+          .ifPresent(
+              other ->
+                  notes.add(
+                      "The backup's clock was set back, and has passed the time of --at more than once. For the point that was written %s, use %s."
+                          .formatted(
+                              other.compareTo(chosen) > 0 ? "later" : "earlier",
+                              EarlierPoints.option(other))));
+    }
   }
 
   private Point readCandidate(PointName name) {

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 final class PartitionCopy {
   private static final int MAX_RESTARTS = 3;
   private static final String MISSED_DELETIONS =
-      "The copy was behind for longer than delete.retention.ms, and may have missed a tombstone or the end of a transaction.";
+      "The copy took longer than delete.retention.ms, and may have missed a tombstone or the end of a transaction.";
 
   private final TopicIdPartition id;
   private final TopicCopy.Cleaning cleaning;
@@ -75,8 +75,15 @@ final class PartitionCopy {
     beganAtMs = clock.timestampMs();
     rules = new MirroredPartition(id.partition(), id.topicId());
     rules.onTopic(State.COPYING, cleaning.isCompacted());
-    rules.onDeleteRetention(
-        cleaning.deleteRetentionMs(), clock.nowMs() - (beganAtMs - from.completeAtMs()));
+    rules.onDeleteRetention(continuesRecords() ? 0 : cleaning.deleteRetentionMs(), clock.nowMs());
+  }
+
+  /**
+   * No clock proves how old the earlier point is: it may have been set back, or have stood still.
+   * So after that point's records, each offset that compaction has removed may be a deletion.
+   */
+  private boolean continuesRecords() {
+    return earlier.startOffset() < earlier.endOffset();
   }
 
   /** A new leader's high watermark may lag behind an offset that the round has seen. */
@@ -151,8 +158,8 @@ final class PartitionCopy {
 
   /** A copy from the start goes on to the end, so that the next pass can confirm it. */
   private void doubt(Append append) {
-    if (earlier.startOffset() < earlier.endOffset()) {
-      restart(MISSED_DELETIONS);
+    if (continuesRecords()) {
+      beginAgain();
     } else {
       passes.onDoubted(append.logEndOffset(), piece(append).batches());
       rules.onDone();

@@ -145,9 +145,7 @@ public final class Round {
         }
         return options.isFull()
             ? Map.of()
-            : newest.topics().stream()
-                .map(topic -> name.timestampMs() > beganMs ? topic.withoutCompletionTimes() : topic)
-                .collect(Collectors.toMap(SavedTopic::name, topic -> topic));
+            : newest.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
       } catch (BackupException unusable) {
         if (unusable.kind() != Kind.BACKUP_DAMAGED) {
           throw unusable;

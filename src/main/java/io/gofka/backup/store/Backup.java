@@ -6,6 +6,7 @@ import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointBytes;
 import io.gofka.backup.format.PointName;
 import io.gofka.platform.bucket.Bucket;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -55,24 +56,45 @@ public final class Backup {
   }
 
   /**
+   * Each complete point after which the clock has passed this time, the last written first. A clock
+   * that was set back passes a time more than once.
+   */
+  public List<PointName> lastCompleteBefore(long timestampMs) {
+    List<PointName> found = new ArrayList<>();
+    boolean isNextLater = true;
+    for (PointName name : names().descendingSet()) {
+      if (name.isComplete()) {
+        boolean isLater = name.timestampMs() > timestampMs;
+        if (isNextLater && !isLater) {
+          found.add(name);
+        }
+        isNextLater = isLater;
+      }
+    }
+    return found;
+  }
+
+  /**
    * The last complete point that is certainly so much older than the newest point.
    *
-   * <p>A clock that has jumped forward looks like a pause between two rounds. So the longest pauses
-   * don't count: {@link #TOLERATED_JUMPS}, and one more for each time that the clock has gone back.
-   * The storage's clock must agree, too.
+   * <p>A clock that has jumped forward looks like a pause between two rounds. So the {@link
+   * #TOLERATED_JUMPS} longest pauses don't count. A step back may have corrected a further jump, so
+   * it is subtracted from a pause that is at least as long. The storage's clock must agree, too.
    */
   Optional<PointName> lastCompleteOlderThan(long ageMs) {
     PointName newest = points.lastKey();
     var longestPauses = new PriorityQueue<Long>();
-    int uncounted = TOLERATED_JUMPS;
+    List<Long> stepsBack = new ArrayList<>();
     long countedMs = 0;
     PointName later = newest;
     for (PointName name : names().headSet(newest, false).descendingSet()) {
       if (name.timestampMs() > later.timestampMs()) {
-        uncounted++;
+        stepsBack.add(name.timestampMs() - later.timestampMs());
       } else {
         longestPauses.add(later.timestampMs() - name.timestampMs());
-        countedMs += longestPauses.size() > uncounted ? longestPauses.remove() : 0;
+      }
+      if (longestPauses.size() > TOLERATED_JUMPS) {
+        countedMs += subtractFrom(longestPauses.remove(), stepsBack);
       }
       if (name.isComplete()
           && Math.min(countedMs, storedAtMs(newest) - storedAtMs(name)) >= ageMs) {
@@ -81,6 +103,20 @@ public final class Backup {
       later = name;
     }
     return Optional.empty();
+  }
+
+  /** Removes the steps that fit into the pause, the longest first, and returns the pause's rest. */
+  private static long subtractFrom(long pauseMs, List<Long> stepsBack) {
+    long restMs = pauseMs;
+    stepsBack.sort(Comparator.reverseOrder());
+    for (var steps = stepsBack.iterator(); steps.hasNext(); ) {
+      long stepMs = steps.next();
+      if (stepMs <= restMs) {
+        restMs -= stepMs;
+        steps.remove();
+      }
+    }
+    return restMs;
   }
 
   /** When the point was written, by the clock of the bucket or the file system. */

@@ -92,6 +92,13 @@ public final class SimulatedSource {
     add(builder.build());
   }
 
+  /** Commits a plain batch with one record. */
+  public void produce(String key, Optional<String> value) {
+    RecordBatchBuilder builder = new RecordBatchBuilder(HEAP, 128);
+    builder.add(++serial, Optional.of(Batches.utf8(key)), value.map(Batches::utf8));
+    add(builder.build());
+  }
+
   private short epoch(long producerId) {
     return epochs.getOrDefault(producerId, 0).shortValue();
   }

@@ -194,19 +194,26 @@ public final class TopicProtection {
   void checkStart(int brokerId, Map<String, VersionRange> features) {
     Map<String, String> shared = image.overrides(ALL_BROKERS);
     BrokerSettings starting = settings(brokerId, features);
-    BrokerImage known = image.brokers().get(brokerId);
+    Optional<BrokerImage> known = image.broker(brokerId).filter(TopicProtection::hasKnownFile);
     Map<BrokerSettings, Set<Integer>> others = new LinkedHashMap<>();
-    for (BrokerImage broker : known == null ? image.brokers().values() : List.of(known)) {
-      others.computeIfAbsent(settings(broker), any -> new HashSet<>()).add(broker.id());
+    for (BrokerImage broker : known.isEmpty() ? image.brokers().values() : List.of(known.get())) {
+      if (hasKnownFile(broker)) {
+        others.computeIfAbsent(settings(broker), any -> new HashSet<>()).add(broker.id());
+      }
     }
     others.remove(starting);
     others.forEach(
         (other, ids) -> {
           var defaults = new Defaults(other.defaults(shared), starting.defaults(shared));
           protectedTopics()
-              .filter(topic -> known != null || hasReplicaOn(topic, ids))
+              .filter(topic -> known.isPresent() || hasReplicaOn(topic, ids))
               .forEach(topic -> checkInherited(topic.name(), defaults));
         });
+  }
+
+  /** A recovery registers the brokers that its metadata lacks, and gives them no features. */
+  private static boolean hasKnownFile(BrokerImage broker) {
+    return !broker.features().isEmpty();
   }
 
   private static boolean hasReplicaOn(TopicImage topic, Set<Integer> brokers) {

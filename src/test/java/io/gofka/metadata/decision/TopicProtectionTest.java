@@ -210,6 +210,20 @@ class TopicProtectionTest {
     controller.ask(start(1, after));
   }
 
+  /** A recovery registers a broker that its metadata lacks, without features. */
+  @Test
+  void brokerWhoseFormerFileIsUnknownIsComparedWithTheReplicas() {
+    controller.image = Images.withTopic(controller.image, "shared", 1, 1, 2);
+    String compact = "log.cleanup.policy=compact";
+    controller.ask(start(1, compact));
+    given(ALL_BROKERS, RULE + "=shared");
+    controller.image = Images.apply(controller.image, Images.broker(2, Map.of()));
+
+    controller.ask(start(3, compact));
+    controller.refused(INVALID_REGISTRATION, start(2, "num.partitions=2"));
+    controller.ask(start(2, compact));
+  }
+
   @Test
   void brokersThatAlreadyDifferRestartWithTheirFiles() {
     controller.ask(start(1, "log.retention.ms=-1"));

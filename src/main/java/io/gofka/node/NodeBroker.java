@@ -8,6 +8,7 @@ import io.gofka.balancing.BalancingVerticle;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.broker.validation.ValidationVerticle;
+import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.GroupCoordinatorVerticle;
@@ -142,12 +143,19 @@ final class NodeBroker {
           .compose(this::startAlone)
           .onSuccess(started -> servesAlone = true);
     }
+    OptionalLong cleanEpoch = directories.takeCleanEpoch();
     BrokerLifecycleVerticle broker =
-        registration.broker(
-            listeners.brokers(), directories.logDirIds(), directories.takeCleanEpoch());
+        registration.broker(listeners.brokers(), directories.logDirIds(), cleanEpoch);
     return node.stages()
         .control(broker)
-        .recover(cause -> Future.failedFuture(registration.asStartException(cause)))
+        .recover(
+            cause -> {
+              if (cause instanceof ApiException) {
+                // A refused broker has opened no log, so its last stop is still clean.
+                directories.storeCleanEpoch(cleanEpoch);
+              }
+              return Future.failedFuture(registration.asStartException(cause));
+            })
         .compose(
             registered -> {
               int brokerId = broker.registration().brokerId();

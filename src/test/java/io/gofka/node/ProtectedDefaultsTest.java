@@ -1,6 +1,7 @@
 package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
@@ -8,12 +9,15 @@ import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node's file can't shorten the retention that a protected topic inherits. */
 @InCi
@@ -22,7 +26,8 @@ class ProtectedDefaultsTest {
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
 
   @RegisterExtension final TestNode node = TestNode.inMemory().with(RETENTION, -1).startedByTest();
-  @RegisterExtension final TestNode joining = TestNode.inMemory().startedByTest();
+  @RegisterExtension final TestNode joining = new TestNode().startedByTest();
+  @TempDir Path folder;
 
   private void gofka(String line) {
     CommandLineCalls calls = new CommandLineCalls();
@@ -58,7 +63,7 @@ class ProtectedDefaultsTest {
   }
 
   @Test
-  void nodeJoinsOnlyWithTheRetentionOfTheOthers() {
+  void nodeJoinsOnlyWithTheRetentionOfTheOthersAndARefusalKeepsItsCleanStop() throws Exception {
     int port = Ports.free();
     Map<String, String> shared =
         Map.of(
@@ -67,11 +72,17 @@ class ProtectedDefaultsTest {
             "kafka.broker.session.timeout.ms", "" + Hang.NEVER_MS);
     node.with(shared).with("server.node_id", "n1").with("server.port", port);
     joining.with(shared).with("server.node_id", "n2").with("server.port", Ports.free());
+    joining.with("server.data_dir", folder);
     startWithAProtectedTopic();
 
     String refusal = joining.with("server.roles", "broker").refusedStart();
     assertTrue(refusal.contains("would change from unlimited to 7 days"), refusal);
 
     joining.with("kafka.log.retention.hours", -1).start().stop();
+    String epoch = Files.readString(folder.resolve("clean-stop"));
+    assertNotEquals("", epoch);
+
+    joining.with("kafka.log.retention.hours", 1).refusedStart();
+    assertEquals(epoch, Files.readString(folder.resolve("clean-stop")));
   }
 }

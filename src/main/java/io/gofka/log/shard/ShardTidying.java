@@ -141,7 +141,11 @@ public final class ShardTidying {
         log.makeRoom(timestampMs);
         warnOfHold(partition);
       }
-      log.enforceRetention(timestampMs);
+      // Before the broker's registration, the image may have an outdated retention. A full disk
+      // can't wait for a newer image, which may need space.
+      if (table.isRegistered() || !directories.isUsable(partition.directory())) {
+        log.enforceRetention(timestampMs);
+      }
       log.tidy(timestampMs, idleSinceMs);
       work.runDiskTasks(partition);
       tier.maybeConfirm(partition);

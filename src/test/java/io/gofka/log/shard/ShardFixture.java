@@ -65,6 +65,7 @@ public final class ShardFixture {
   private long nextReadId;
   private int topicIds;
   private int shards = 1;
+  private ReplicaSettings replicas = ReplicaSettings.ALONE;
 
   public ShardFixture(Disk... disks) {
     this.disks = List.of(disks);
@@ -94,6 +95,11 @@ public final class ShardFixture {
     shards = count;
   }
 
+  /** From the next start on, the broker's registration is at this offset of the metadata. */
+  void registerAt(long brokerEpoch) {
+    replicas = new ReplicaSettings(brokerEpoch, 30_000, 5_000, false);
+  }
+
   public void start() throws IOException {
     start(disks, new TreeMap<>());
   }
@@ -118,7 +124,7 @@ public final class ShardFixture {
             found,
             offline,
             ShardFixture::configOf,
-            ReplicaSettings.ALONE,
+            replicas,
             host,
             host.connect(shards));
     boolean[] started = new boolean[1];

@@ -90,6 +90,9 @@ final class RecoverySteps {
     main.end(ending);
     main.nodes.forEach(node -> TestFolders.delete(node.dataDir().resolve("metadata")));
     String plan = createQuorum();
+    if (ending == Ending.KILL) {
+      main.expectMissingManifest(); // The kill may come between an upload and its manifest.
+    }
     Site.launch(main.nodes);
     main.awaitMetadata();
     // An empty replica waits for a deleted manifest until tiering is switched off again.

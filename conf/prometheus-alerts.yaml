@@ -34,8 +34,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Broker {{ $labels.node_id }} is down or cut off from the controllers."
-          description: "Start it again with the same ids, also if its disk is lost. If it is gone for good, run `gofka cluster remove` with the number that `gofka cluster` shows for {{ $labels.node_id }}."
+          summary: "Broker {{ $labels.node_id }} is down, cut off from the controllers, or has a disk that hangs."
+          description: "If it runs, `gofka doctor` names the cause. Otherwise start it again with the same ids, also if its disk is lost. If it is gone for good, run `gofka cluster remove` with the number that `gofka cluster` shows for {{ $labels.node_id }}."
       - alert: GofkaNoActiveController
         expr: job:gofka:monitored unless on (job) gofka_controller_active == 1
         for: 1m

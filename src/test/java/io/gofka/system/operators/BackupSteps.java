@@ -84,8 +84,7 @@ final class BackupSteps {
       return false;
     }
     commit(step, topics);
-    String options =
-        step.full() || topics.stream().anyMatch(BackupSteps::needsFullRound) ? " --full" : "";
+    String options = step.full() ? " --full" : "";
     if (hasMirrored) {
       mirrors.checkCopy();
       topics.add(mirrored);
@@ -125,11 +124,6 @@ final class BackupSteps {
         });
     Violation.unless(last[0].exitCode() == 0, Rule.COMMAND_FAILED, command + ": " + last[0]);
     return new JsonObject(last[0].out());
-  }
-
-  /** A round can't see a {@code delete.retention.ms} that was short only since the last round. */
-  private static boolean needsFullRound(TopicModel topic) {
-    return topic.mayHaveRemovedTombstones() && !topic.settings().hasShortDeleteRetention();
   }
 
   private void commit(Step.RunBackup step, List<TopicModel> topics) throws Exception {

@@ -50,6 +50,11 @@ public final class ProtectionRule {
     return included.map(Names::pattern);
   }
 
+  /** Empty if no protection is lifted. */
+  public Optional<String> liftingPattern() {
+    return excluded.map(Names::pattern).filter(it -> !it.isEmpty());
+  }
+
   /** The rule as it would be if no protection were lifted. */
   public ProtectionRule withoutExceptions() {
     return new ProtectionRule(included, Optional.empty());

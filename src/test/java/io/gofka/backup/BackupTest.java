@@ -508,12 +508,16 @@ class BackupTest {
   void planNamesTheLastPointBeforeARetentionWasShortened() {
     IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
     PointName last = roundWithNewRecords().name();
-    assertEquals(1, fixture.plan(fixture.target(), topic("plain")).notes().size());
+    assertEquals(
+        List.of(),
+        fixture.plan(fixture.target(), topic("plain")).notes().stream()
+            .filter(it -> it.contains("--at"))
+            .toList());
     cluster.retentionMs = 360_000;
     IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
 
     assertNote(
-        "'plain' had retention.ms=604800000 before, and has 360000 in this point, which also deletes restored records. For the earlier setting and records, use --at "
+        "'plain' had retention.ms=604800000 before, and has 360000 in this point. For the earlier setting and records, use --at "
             + time(last)
             + ".");
   }

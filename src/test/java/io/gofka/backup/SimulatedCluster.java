@@ -61,6 +61,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   Runnable afterReadingGroups = () -> {};
   Consumer<SessionFetcher.From> beforeFetch = from -> {};
   long retentionMs = 604_800_000;
+  long retentionBytes = -1;
 
   /** By how much the clock of the command's machine is ahead. */
   long clockErrorMs;
@@ -246,6 +247,8 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
                       name.equals("table") ? "compact" : "delete",
                       "retention.ms",
                       "" + retentionMs,
+                      "retention.bytes",
+                      "" + retentionBytes,
                       "delete.retention.ms",
                       "" + deleteRetentionMs,
                       "flush.ms",

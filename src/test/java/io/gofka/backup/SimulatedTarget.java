@@ -9,6 +9,7 @@ import io.gofka.backup.restore.RestoreTarget;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.protocol.message.UpdateRestoreRequest;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -122,6 +124,22 @@ final class SimulatedTarget implements RestoreTarget {
                                         topics.get(topic).id,
                                         topics.get(topic).logs.size(),
                                         topics.get(topic).state)))));
+  }
+
+  @Override
+  public Map<Integer, Long> logStartOffsets(String topic) {
+    List<Log> logs = topics.get(topic).logs;
+    return IntStream.range(0, logs.size())
+        .boxed()
+        .collect(Collectors.toMap(i -> i, i -> logs.get(i).start));
+  }
+
+  @Override
+  public Optional<BatchHeader> batchAt(TopicIdPartition partition, long offset) {
+    return topics.get(partition.topic()).logs.get(partition.partition()).batches.stream()
+        .filter(batch -> batch.nextOffset() > offset)
+        .findFirst()
+        .map(BatchHeader::of);
   }
 
   @Override

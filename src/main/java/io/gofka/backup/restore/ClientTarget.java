@@ -2,6 +2,7 @@ package io.gofka.backup.restore;
 
 import io.gofka.backup.BackupException;
 import io.gofka.client.GofkaException;
+import io.gofka.client.Position;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
@@ -9,12 +10,16 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.FetchRequest;
+import io.gofka.protocol.message.FetchRequest.FetchPartition;
+import io.gofka.protocol.message.FetchRequest.FetchTopic;
 import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -24,7 +29,9 @@ import io.gofka.protocol.message.UpdateRestoreResponse;
 import io.gofka.protocol.message.WriteRestoreRequest;
 import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
 import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.tools.admin.Tools;
+import io.netty.buffer.ByteBuf;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,6 +48,9 @@ import java.util.stream.IntStream;
 public final class ClientTarget implements RestoreTarget {
   /** How long a broker may wait for its followers, or for the controller. */
   private static final int WAIT_MS = 30_000;
+
+  /** How long a fetch waits, as for a batch in tiered storage. */
+  private static final int FETCH_WAIT_MS = 5_000;
 
   private final Tools tools;
   private Map<String, TopicLayout> layouts = Map.of();
@@ -91,6 +101,44 @@ public final class ClientTarget implements RestoreTarget {
                                         it.topicId(),
                                         it.partitionCount(),
                                         State.of(it.state()))))));
+  }
+
+  @Override
+  public Map<Integer, Long> logStartOffsets(String topic) {
+    return await(tools.admin().offsets(topic, Position.earliest()));
+  }
+
+  @Override
+  public Optional<BatchHeader> batchAt(TopicIdPartition partition, long offset) {
+    if (layouts.isEmpty()) {
+      layouts = await(tools.topics().listing()).topics();
+    }
+    int leader = leader(partition);
+    if (leader < 0) {
+      throw new BackupException(
+          BackupException.Kind.UNFINISHED,
+          partition.topicPartition() + " has no leader. Try again.");
+    }
+    var from =
+        new FetchPartition()
+            .partition(partition.partition())
+            .fetchOffset(offset)
+            .partitionMaxBytes(1);
+    var topic =
+        new FetchTopic()
+            .topic(partition.topic())
+            .topicId(partition.topicId())
+            .partitions(List.of(from));
+    var request = new FetchRequest().maxWaitMs(FETCH_WAIT_MS).minBytes(1).topics(List.of(topic));
+    var response = await(tools.askBroker(leader, Call.of(request, FETCH_WAIT_MS)));
+    AdminCalls.check(response.errorCode(), null);
+    var answer = response.responses().get(0).partitions().get(0);
+    if (answer.errorCode() != ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
+      AdminCalls.check(answer.errorCode(), partition.topicPartition() + " can't be read");
+    }
+    return Optional.ofNullable(answer.records())
+        .flatMap(records -> RecordBatch.headerOf((ByteBuf) records.part()))
+        .map(BatchHeader::of);
   }
 
   @Override

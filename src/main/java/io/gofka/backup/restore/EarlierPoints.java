@@ -85,7 +85,7 @@ final class EarlierPoints {
         .findFirst()
         .map(
             key ->
-                "'%s' had %s=%s before, and has %s in this point, which also deletes restored records. For the earlier setting and records"
+                "'%s' had %s=%s before, and has %s in this point. For the earlier setting and records"
                     .formatted(chosen.name(), key, limit(earlier, key), limit(chosen, key)));
   }
 
@@ -94,10 +94,14 @@ final class EarlierPoints {
     return Long.parseLong(topic.settings().effective().getOrDefault(key, "-1"));
   }
 
-  /** The restore doesn't need these points, so it goes on if they are damaged or have expired. */
   private Optional<Point> read(int index) {
+    return read(backup, names.get(index));
+  }
+
+  /** The restore doesn't need earlier points, so it goes on if they are damaged or have expired. */
+  static Optional<Point> read(Backup backup, PointName name) {
     try {
-      return Optional.of(backup.read(names.get(index)));
+      return Optional.of(backup.read(name));
     } catch (BackupException unreadable) {
       return Optional.empty();
     }

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -120,18 +119,11 @@ public final class Restore {
   }
 
   private static RestoredTopic withoutRetention(RestorePlan.Topic topic) {
-    return request(topic, Map.of("retention.ms", "-1", "retention.bytes", "-1"))
-        .topicId(topic.saved().id());
+    return request(topic, RestoredRetention.UNLIMITED.changed()).topicId(topic.saved().id());
   }
 
   private static RestoredTopic finished(UUID id, RestorePlan.Topic topic) {
-    OptionalLong longerMs = topic.longerRetentionMs();
-    return request(
-            topic,
-            longerMs.isPresent()
-                ? Map.of("retention.ms", Long.toString(longerMs.getAsLong()))
-                : Map.of())
-        .topicId(id);
+    return request(topic, topic.retention().changed()).topicId(id);
   }
 
   private static RestoredTopic request(RestorePlan.Topic topic, Map<String, String> changed) {

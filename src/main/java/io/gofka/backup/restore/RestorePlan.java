@@ -6,7 +6,6 @@ import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.GroupView;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 
 /**
  * What a restore will do.
@@ -29,8 +28,6 @@ public record RestorePlan(
   /**
    * @param name in this cluster
    * @param sizeBytes of its packs
-   * @param longerRetentionMs replaces {@code retention.ms}, which would delete the old records
    */
-  public record Topic(
-      String name, SavedTopic saved, long sizeBytes, OptionalLong longerRetentionMs) {}
+  public record Topic(String name, SavedTopic saved, long sizeBytes, RestoredRetention retention) {}
 }

@@ -4,32 +4,35 @@ import io.gofka.backup.BackupException;
 import io.gofka.backup.BackupException.Kind;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.restore.RestoreTarget.Created;
 import io.gofka.backup.restore.RestoreTarget.Unfinished;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.common.Counts;
+import io.gofka.common.SettingValues;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.GroupView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Plans one restore. It changes nothing. */
 public final class RestorePlanner {
-  /** A retention is made longer if the point's age is more than this part of it. */
-  private static final int RETENTION_PARTS = 10;
-
+  private static final long MINUTE_MS = 60_000;
+  private static final long DAY_MS = 24 * 60 * MINUTE_MS;
   private static final int MAX_NAMED = 5;
 
   private final Backup backup;
@@ -75,9 +78,9 @@ public final class RestorePlanner {
             point,
             selection.isOnlyOffsets() ? sameTopics(point, present) : unpromoted(topics, created));
     if (begun.isEmpty()) {
-      notes.addAll(
-          new EarlierPoints(backup, name)
-              .notes(topics.stream().map(RestorePlan.Topic::saved).toList()));
+      List<SavedTopic> saved = topics.stream().map(RestorePlan.Topic::saved).toList();
+      notes.addAll(new EarlierPoints(backup, name).notes(saved));
+      notes.addAll(new EarlyLosses(backup, chains, name).notes(saved));
     }
     if (name.isInTheFutureAt(target.timestampMs())) {
       notes.add(
@@ -161,17 +164,15 @@ public final class RestorePlanner {
   }
 
   private RestorePlan.Topic topic(SavedTopic saved, long ageMs) {
-    Map<String, String> settings = saved.settings().effective();
-    long retentionMs = Long.parseLong(settings.getOrDefault("retention.ms", "-1"));
-    boolean expires =
-        settings.getOrDefault("cleanup.policy", "").contains("delete")
-            && retentionMs >= 0
-            && ageMs > retentionMs / RETENTION_PARTS;
+    List<ChainReader.Found> packs = chains.find(saved);
+    String name = selection.newName().orElse(saved.name());
     return new RestorePlan.Topic(
-        selection.newName().orElse(saved.name()),
+        name,
         saved,
-        chains.find(saved).stream().mapToLong(pack -> pack.object().sizeBytes()).sum(),
-        expires ? OptionalLong.of(retentionMs + ageMs) : OptionalLong.empty());
+        packs.stream().mapToLong(pack -> pack.object().sizeBytes()).sum(),
+        name.equals(saved.name())
+            ? RestoredRetention.of(saved, packs, chains, target.timestampMs(), ageMs)
+            : RestoredRetention.UNLIMITED);
   }
 
   private static void requireFree(List<RestorePlan.Topic> topics, Map<String, UUID> present) {
@@ -204,7 +205,7 @@ public final class RestorePlanner {
         .collect(Collectors.toSet());
   }
 
-  /** In another topic of the same name, the offsets mean other records. */
+  /** In another topic of the same name, the offsets may mean other records. */
   private Set<String> sameTopics(Point point, Map<String, UUID> present) {
     Map<Boolean, List<String>> bySameness =
         selection.groups().stream()
@@ -214,19 +215,50 @@ public final class RestorePlanner {
             .sorted()
             .collect(
                 Collectors.partitioningBy(
-                    name -> point.topic(name).orElseThrow().id().equals(present.get(name))));
+                    name ->
+                        present.containsKey(name)
+                            && fits(point, point.topic(name).orElseThrow(), present.get(name))));
     String changed =
-        "These topics were deleted or created again, so the point's offsets don't fit: "
+        "These topics were deleted, or created again and lack the point's last records, so the point's offsets may not fit: "
             + named(bySameness.get(false))
             + ".";
+    String ways =
+        " If a topic was restored from another point, name that point with --at. Restoring a deleted topic also restores the offsets in it. Or read the offsets with `gofka backup list LOCATION --at TIME --json`, and set them with `gofka groups reset`.";
     if (bySameness.get(true).isEmpty()) {
-      throw new BackupException(
-          Kind.REFUSED, changed + " Restoring a topic also restores the offsets in it.");
+      throw new BackupException(Kind.REFUSED, changed + ways);
     }
     if (!bySameness.get(false).isEmpty()) {
-      notes.add(changed + " They are left out.");
+      notes.add(changed + " They are left out." + ways);
     }
     return Set.copyOf(bySameness.get(true));
+  }
+
+  /**
+   * A restored topic has another id. Like a mirror, the plan takes a log for the same if it has the
+   * same last batch. In a partition without records, the same start shows that nothing is skipped.
+   */
+  private boolean fits(Point point, SavedTopic saved, UUID presentId) {
+    if (saved.id().equals(presentId)) {
+      return true;
+    }
+    Map<Integer, Long> starts = target.logStartOffsets(saved.name());
+    return selection.groups().stream()
+        .flatMap(group -> point.groups().get(group).keySet().stream())
+        .filter(it -> it.topic().equals(saved.name()))
+        .map(TopicPartition::partition)
+        .distinct()
+        .allMatch(
+            index -> {
+              if (!starts.containsKey(index) || index >= saved.partitions().size()) {
+                return false;
+              }
+              SavedPartition log = saved.partitions().get(index);
+              var partition = new TopicIdPartition(presentId, saved.name(), index);
+              return log.startOffset() == log.endOffset()
+                  ? starts.get(index) == log.endOffset()
+                  : log.lastBatch().isPresent()
+                      && log.lastBatch().equals(target.batchAt(partition, log.endOffset() - 1));
+            });
   }
 
   private Map<String, Map<TopicPartition, GroupView.Offset>> groups(
@@ -270,17 +302,21 @@ public final class RestorePlanner {
   private void warn(Point point, List<RestorePlan.Topic> topics) {
     notes.addAll(point.warnings());
     for (RestorePlan.Topic topic : topics) {
-      topic
-          .longerRetentionMs()
-          .ifPresent(
-              ms ->
-                  notes.add(
-                      "'%s' gets retention.ms=%s instead of %s, so that its records don't expire at once."
-                          .formatted(
-                              topic.name(),
-                              ms,
-                              topic.saved().settings().effective().get("retention.ms"))));
+      Map<String, String> changed = topic.retention().changed();
+      if (topic.retention().equals(RestoredRetention.UNLIMITED)) {
+        notes.add(
+            "'%s' gets retention.ms=-1 and retention.bytes=-1, so that the copy's records don't expire."
+                .formatted(topic.name()));
+      } else if (!changed.isEmpty()) {
+        notes.add(
+            "'%s' gets retention.ms=%s instead of %s, because its records have aged. Set it back when you no longer need them."
+                .formatted(
+                    topic.name(),
+                    changed.get("retention.ms"),
+                    topic.saved().settings().effective().get("retention.ms")));
+      }
     }
+    warnOfExpiry(topics);
     boolean restoresSchemas = topics.stream().anyMatch(it -> it.name().equals(TopicImage.SCHEMAS));
     if (!topics.isEmpty()
         && !restoresSchemas
@@ -293,6 +329,36 @@ public final class RestorePlanner {
       notes.add(
           "New records will reuse the offsets after the point. Restart the topics' clients afterwards, and set back offsets that programs store themselves.");
     }
+  }
+
+  private void warnOfExpiry(List<RestorePlan.Topic> topics) {
+    ToLongFunction<RestorePlan.Topic> inMs = it -> it.retention().firstDeletionInMs().orElseThrow();
+    List<RestorePlan.Topic> expiring =
+        topics.stream()
+            .filter(it -> it.retention().firstDeletionInMs().isPresent())
+            .sorted(Comparator.comparingLong(inMs))
+            .toList();
+    if (expiring.isEmpty()) {
+      return;
+    }
+    RestorePlan.Topic first = expiring.get(0);
+    long wholeMinutesMs = inMs.applyAsLong(first) / MINUTE_MS * MINUTE_MS;
+    List<String> soon =
+        expiring.stream()
+            .skip(1)
+            .filter(it -> inMs.applyAsLong(it) < DAY_MS)
+            .map(RestorePlan.Topic::name)
+            .toList();
+    notes.add(
+        "Retention may delete the first restored records of '%s' %s.%s To keep a topic's records, restore a copy with --topic and --as, or run after the restore: 'gofka configs set topic %1$s retention.ms=-1 retention.bytes=-1'"
+            .formatted(
+                first.name(),
+                wholeMinutesMs == 0
+                    ? "at once"
+                    : "in " + SettingValues.inWords("retention.ms", "" + wholeMinutesMs),
+                soon.isEmpty()
+                    ? ""
+                    : " Within a day, records may also expire in " + named(soon) + "."));
   }
 
   private static String named(List<String> names) {

@@ -2,6 +2,7 @@ package io.gofka.backup.restore;
 
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.protocol.message.UpdateRestoreRequest;
@@ -32,6 +33,12 @@ public interface RestoreTarget extends Clock {
   Map<String, UUID> topics();
 
   Optional<Unfinished> find(String restore);
+
+  /** By partition. */
+  Map<Integer, Long> logStartOffsets(String topic);
+
+  /** The first batch that has this offset or a later offset; empty if the log has none. */
+  Optional<BatchHeader> batchAt(TopicIdPartition partition, long offset);
 
   boolean hasMembers(String group);
 

@@ -119,7 +119,12 @@ public final class ChainReader {
     }
   }
 
-  private List<Piece> load(Found pack) {
+  /**
+   * Reads one pack, which may have records from before a partition's start.
+   *
+   * @throws BackupException if the pack is missing, damaged or newer
+   */
+  public List<Piece> load(Found pack) {
     return Piece.unpack(
         pack.name,
         storage

@@ -10,12 +10,16 @@ import io.gofka.cli.CommandOutput;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
+import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
+import io.gofka.mirror.plan.GroupView;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -104,12 +108,32 @@ final class ListBackup implements Callable<Integer> {
               .put("clusterId", point.clusterId())
               .put("topics", point.topics().stream().map(ListBackup::json).toList())
               .put("groups", List.copyOf(point.groups().keySet()))
+              .put("offsets", offsets(point.groups()))
               .put("problems", point.problems())
               .put("warnings", point.warnings()));
     } else {
       print(name, point, output.out());
     }
     return 0;
+  }
+
+  static List<JsonObject> offsets(Map<String, Map<TopicPartition, GroupView.Offset>> groups) {
+    List<JsonObject> all = new ArrayList<>();
+    groups.forEach(
+        (group, offsets) ->
+            offsets.forEach(
+                (at, it) ->
+                    all.add(
+                        JsonObject.of(
+                            "group",
+                            group,
+                            "topic",
+                            at.topic(),
+                            "partition",
+                            at.partition(),
+                            "offset",
+                            it.offset()))));
+    return all;
   }
 
   private static JsonObject json(SavedTopic topic) {

@@ -55,7 +55,8 @@ final class RestoreBackup implements Callable<Integer> {
   @Option(
       names = "--as",
       paramLabel = "NAME",
-      description = "Give the topic this name, and restore no group offsets.")
+      description =
+          "Give the topic this name and an unlimited retention, and restore no group offsets.")
   private String newName;
 
   @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
@@ -133,13 +134,22 @@ final class RestoreBackup implements Callable<Integer> {
     if (!hasBegun && !plan.isContinued()) {
       return error;
     }
+    String giveUp =
+        "`gofka mirror remove %s --delete-topics%s`"
+            .formatted(plan.restore(), connection.clusterOptions());
+    String remedy =
+        error.code().equals(BackupException.Kind.BACKUP_DAMAGED.name())
+            ? "give it up with "
+                + giveUp
+                + ". Then restore the other topics with --exclude, or an earlier point with --at; `gofka backup verify` checks a point."
+            : "repeat the command, or give it up with " + giveUp + ".";
     return new CommandError(
         error.code(),
-        "%s%s The restore is unfinished: repeat the command, or give it up with `gofka mirror remove %s --delete-topics`."
-            .formatted(error.message(), error.message().endsWith(".") ? "" : ".", plan.restore()));
+        "%s%s The restore is unfinished: %s"
+            .formatted(error.message(), error.message().endsWith(".") ? "" : ".", remedy));
   }
 
-  private static void print(RestorePlan plan, PrintWriter out) {
+  private void print(RestorePlan plan, PrintWriter out) {
     out.println(
         Printable.of(
             "%s the point of %s, %s ago, of cluster %s."
@@ -180,10 +190,10 @@ final class RestoreBackup implements Callable<Integer> {
       table.print(out);
     }
     out.println();
-    plan.notes().forEach(note -> out.println(Printable.of(note)));
+    plan.notes().forEach(note -> out.println(Printable.of(connection.withClusterOptions(note))));
   }
 
-  private static JsonObject json(RestorePlan plan) {
+  private JsonObject json(RestorePlan plan) {
     var topics =
         plan.topics().stream()
             .map(
@@ -199,27 +209,11 @@ final class RestoreBackup implements Callable<Integer> {
                         it.saved().offsetCount(),
                         "bytes",
                         it.sizeBytes()));
-    var offsets =
-        plan.groups().entrySet().stream()
-            .flatMap(
-                group ->
-                    group.getValue().entrySet().stream()
-                        .map(
-                            it ->
-                                JsonObject.of(
-                                    "group",
-                                    group.getKey(),
-                                    "topic",
-                                    it.getKey().topic(),
-                                    "partition",
-                                    it.getKey().partition(),
-                                    "offset",
-                                    it.getValue().offset())));
     return BackupTimes.json(plan.point())
         .put("clusterId", plan.backupClusterId())
         .put("continued", plan.isContinued())
         .put("topics", topics.toList())
-        .put("offsets", offsets.toList())
-        .put("notes", plan.notes());
+        .put("offsets", ListBackup.offsets(plan.groups()))
+        .put("notes", plan.notes().stream().map(connection::withClusterOptions).toList());
   }
 }

@@ -16,14 +16,15 @@ import java.util.Optional;
  * next check.
  *
  * @param retentionMs empty if the topic has no such limit, or if it isn't known
+ * @param clusterOptions for the suggested command
  */
-record OldRecords(String topic, Optional<Long> retentionMs) {
-  static final OldRecords NONE = new OldRecords("", Optional.empty());
+record OldRecords(String topic, Optional<Long> retentionMs, String clusterOptions) {
+  static final OldRecords NONE = new OldRecords("", Optional.empty(), "");
 
   private static final String RETENTION_MS = "retention.ms";
 
   /** A user who may write to a topic may not always read its settings. */
-  static OldRecords in(Tools tools, String topic, Duration limit) {
+  static OldRecords in(Tools tools, String topic, Duration limit, String clusterOptions) {
     Map<String, String> values = new HashMap<>();
     tools
         .admin()
@@ -37,7 +38,9 @@ record OldRecords(String topic, Optional<Long> retentionMs) {
         .indefinitely()
         .forEach((name, setting) -> setting.value().ifPresent(text -> values.put(name, text)));
     return new OldRecords(
-        topic, TopicRisks.limit(values, RETENTION_MS).filter(any -> TopicRisks.deletes(values)));
+        topic,
+        TopicRisks.limit(values, RETENTION_MS).filter(any -> TopicRisks.deletes(values)),
+        clusterOptions);
   }
 
   boolean include(Instant timestamp) {
@@ -46,7 +49,10 @@ record OldRecords(String topic, Optional<Long> retentionMs) {
   }
 
   String warning() {
-    return "the record is older than the %s that %s keeps, so retention may delete it within minutes. To keep such records, run: gofka configs set topic %2$s retention.ms=-1"
-        .formatted(SettingValues.inWords(RETENTION_MS, "" + retentionMs.orElseThrow()), topic);
+    return "the record is older than the %s that %s keeps, so retention may delete it within minutes. To keep such records, run: gofka configs set topic %2$s retention.ms=-1%3$s"
+        .formatted(
+            SettingValues.inWords(RETENTION_MS, "" + retentionMs.orElseThrow()),
+            topic,
+            clusterOptions);
   }
 }

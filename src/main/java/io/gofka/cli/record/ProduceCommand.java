@@ -156,7 +156,8 @@ public final class ProduceCommand implements Callable<Integer> {
     }
     OldRecords old =
         readsJson() || connection.option("--timestamp").isPresent()
-            ? OldRecords.in(Tools.of(kafka), topic, connection.timeout())
+            ? OldRecords.in(
+                Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions())
             : OldRecords.NONE;
     return send(new SendRun(kafka, report, report::warn, old), format, report);
   }

@@ -1,10 +1,12 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.common.SettingValues;
@@ -79,14 +81,17 @@ public final class RecordsCommand implements Callable<Integer> {
               throw connection.mistake("--partition takes 0 to " + (count - 1) + " for this topic");
             }
             ProtectionWarnings.give(
-                connection,
-                options,
-                Tools.of(kafka),
-                List.of(topic),
-                "its records can't be deleted");
+                connection, options, Tools.of(kafka), List.of(topic), RecordRefusal.HOW);
             var plan =
                 Tools.of(kafka).topics().planDeleteRecords(topic, Set.copyOf(partitions), position);
-            return options.carryOut(connection, List.of(connection.await(plan)), this::print);
+            try {
+              return options.carryOut(connection, List.of(connection.await(plan)), this::print);
+            } catch (GofkaException refused) {
+              String cause =
+                  RecordRefusal.cause(connection, Tools.of(kafka), topic, refused)
+                      .orElseThrow(() -> refused);
+              return connection.fail(new CommandError(connection.error(refused).code(), cause));
+            }
           });
     }
 

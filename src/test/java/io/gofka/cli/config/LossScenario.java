@@ -188,6 +188,7 @@ public abstract class LossScenario {
     gofka("topics create keys --config retention.ms=-1");
     var warned = gofka("produce week --json " + file).err;
     assertHas("older than the 7 days that week keeps", warned);
+    assertHas("gofka configs set topic week retention.ms=-1 --bootstrap ", warned);
     assertHas("2 records are older", warned);
     assertEquals("", gofka("produce keys --json " + file).err.toString());
   }

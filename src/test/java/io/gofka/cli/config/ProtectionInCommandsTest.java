@@ -83,6 +83,8 @@ class ProtectionInCommandsTest {
     assertHas(lift, gofka(0, "topics delete bank.b bank.a --dry-run"));
     assertHas(lift, gofka(3, "records delete bank.a --before latest --dry-run --strict"));
     assertHas(lift, gofka(1, "topics delete bank.a --yes"));
+    gofka(0, "produce bank.a " + file);
+    assertHas(lift, gofka(1, "records delete bank.a --before latest --yes"));
     assertHas(lift, gofka(1, "configs set topic bank.a retention.ms=1"));
     assertHas(lift, gofka(1, "apply " + file + " --delete --yes"));
     assertFalse(gofka(0, "topics delete bank.b --dry-run --strict").contains("protected"));
@@ -131,5 +133,44 @@ class ProtectionInCommandsTest {
     String found = gofka(0, "doctor").replaceAll("\\s+", " ");
     assertHas("The pattern mail.* protects 1 topic.", found);
     assertHas(WAY_OUT + " lifts the protection of mail.in.", found);
+
+    gofka(0, "topics delete mail.in --yes");
+    assertHas(
+        "gofka configs unset broker all " + WAY_OUT, gofka(0, "doctor").replaceAll("\\s+", " "));
+  }
+
+  @Test
+  void refusalToDeleteRecordsNamesTheCleanupPolicy() throws Exception {
+    gofka(0, "topics create table");
+    gofka(0, "produce table " + Files.writeString(files.resolve("records"), "a\n"));
+    gofka(0, "configs set topic table cleanup.policy=compact --yes");
+    String refusal = gofka(1, "records delete table --before latest --yes");
+    assertHas("has cleanup.policy=compact", refusal);
+    assertFalse(refusal.contains("protected"), refusal);
+  }
+
+  @Test
+  void restoreChecksRecordsForOffsetsAndNamesAWayAroundDamage() throws Exception {
+    Path safe = files.resolve("safe");
+    gofka(0, "topics create saved --partitions 1");
+    gofka(0, "produce saved " + Files.writeString(files.resolve("records"), "a\nb\n"));
+    gofka(0, "groups reset billing --topic saved --to latest --yes");
+    gofka(0, "backup run " + safe + " --topics saved");
+    gofka(0, "topics delete saved --yes");
+    assertHas(
+        "retention.bytes=-1 --bootstrap " + NODE.address(),
+        gofka(0, "backup restore " + safe + " --yes"));
+    gofka(0, "groups delete billing --yes");
+    assertHas("offsets of 1 group", gofka(0, "backup restore " + safe + " --group billing --yes"));
+
+    try (var all = Files.walk(safe)) {
+      Files.writeString(
+          all.filter(it -> it.toString().endsWith(".pack")).findAny().orElseThrow(), "x");
+    }
+    String damaged = gofka(1, "backup restore " + safe + " --topic saved --as copy --yes");
+    assertHas("an earlier point with --at", damaged);
+    assertFalse(damaged.contains("repeat the command"), damaged);
+    gofka(
+        0, damaged.replaceFirst("(?s).*`gofka (mirror remove \\S+ --delete-topics).*", "$1 --yes"));
   }
 }

@@ -99,6 +99,13 @@ public final class SimulatedSource {
     add(builder.build());
   }
 
+  /** Commits a plain batch with one record, and a real time in place of the serial number. */
+  public void produceAt(long timestampMs) {
+    RecordBatchBuilder builder = new RecordBatchBuilder(HEAP, 128);
+    builder.add(timestampMs, Optional.empty(), Optional.of(Batches.utf8("v" + ++serial)));
+    add(builder.build());
+  }
+
   private short epoch(long producerId) {
     return epochs.getOrDefault(producerId, 0).shortValue();
   }

@@ -88,6 +88,7 @@ class OnlineBackupIT {
       assertTrue(backup(1, "restore", address, "--yes").contains("only to topics that it creates"));
       backup(0, "restore", address, "--yes", "--topic=orders", "--as=old");
       assertEquals(cluster.read("orders", "read_committed"), cluster.read("old", "read_committed"));
+      assertEquals("-1", cluster.setting("old", "retention.ms"));
       // Its first batch has the sequence numbers of a restored batch.
       var refused =
           assertThrows(

@@ -247,10 +247,14 @@ final class BackupSteps {
 
   private static boolean isLongerByAge(long savedMs, long restoredMs, Point point) {
     long maxAgeMs = Duration.between(point.began, Instant.now()).toMillis() + 1;
+    long hourMs = Duration.ofHours(1).toMillis();
+    // A retention below an hour grows by an hour and by the age of the oldest record.
+    boolean keepsForAnHour = savedMs < hourMs && restoredMs >= savedMs + hourMs;
     return savedMs >= 0
-        && maxAgeMs > savedMs / 10
-        && restoredMs > savedMs
-        && restoredMs - savedMs <= maxAgeMs;
+        && (keepsForAnHour
+            || (maxAgeMs > savedMs / 10
+                && restoredMs > savedMs
+                && restoredMs - savedMs <= maxAgeMs));
   }
 
   private static void expect(String what, Object saved, Object restored) {

@@ -46,15 +46,24 @@ final class ProtectionCheck {
         lifted.isEmpty()
             ? ""
             : " %s lifts the protection of %s.".formatted(UNPROTECTED_PATTERN, Words.list(lifted));
+    String summary =
+        "The pattern %s protects %s.%s"
+            .formatted(
+                rule.pattern().orElseThrow(), Counts.of(covered.size(), "topic"), exceptions);
+    String endLift = "Run 'gofka configs unset broker all %s'.".formatted(UNPROTECTED_PATTERN);
     if (covered.isEmpty() && topics.gaps().isEmpty()) {
       verdict.warn(
           Cause.NO_TOPIC_PROTECTED,
           ProtectedTopics.noMatch(rule) + exceptions,
-          lifted.isEmpty()
-              ? ProtectedTopics.SYNTAX
-              : "Run 'gofka configs unset broker all %s'.".formatted(UNPROTECTED_PATTERN));
+          lifted.isEmpty() ? ProtectedTopics.SYNTAX : endLift);
     }
-    return "The pattern %s protects %s.%s"
-        .formatted(rule.pattern().orElseThrow(), Counts.of(covered.size(), "topic"), exceptions);
+    if (rule.liftingPattern().isPresent() && (!covered.isEmpty() || lifted.isEmpty())) {
+      verdict.warn(
+          Cause.PROTECTION_LIFTED,
+          "%s=%s is still set, so no topic with such a name is protected. %s"
+              .formatted(UNPROTECTED_PATTERN, rule.liftingPattern().orElseThrow(), summary),
+          endLift);
+    }
+    return summary;
   }
 }

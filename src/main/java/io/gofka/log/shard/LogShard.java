@@ -181,7 +181,7 @@ public final class LogShard {
                 table, loop, work, failures, tier, appends, id, epoch, timeoutMs, failed);
     deletion = new RecordDeletion(table, loop, work, leading, leaderSteps);
     mirrors = new ShardMirrors(loop, work, appends, leaderSteps, deletion);
-    holds = new SegmentHolds(loop, work, failures, leading, this::isMoving);
+    holds = new SegmentHolds(table, loop, work, failures, leading, this::isMoving);
     cleanings =
         new ShardCleaning(table, loop, work, failures, uniqueIds, holds, resources.pauseMs());
     var waiting = new WaitingLogs(work);
@@ -308,6 +308,10 @@ public final class LogShard {
 
   ShardLimits limits() {
     return limits;
+  }
+
+  SegmentHolds holds() {
+    return holds;
   }
 
   ShardFailures failures() {

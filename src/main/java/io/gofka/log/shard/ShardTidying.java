@@ -141,9 +141,7 @@ public final class ShardTidying {
         log.makeRoom(timestampMs);
         warnOfHold(partition);
       }
-      // Before the broker's registration, the image may have an outdated retention. A full disk
-      // can't wait for a newer image, which may need space.
-      if (table.isRegistered() || !directories.isUsable(partition.directory())) {
+      if (table.hasCurrentSettings()) {
         log.enforceRetention(timestampMs);
       }
       log.tidy(timestampMs, idleSinceMs);
@@ -181,7 +179,8 @@ public final class ShardTidying {
    * it can't wait for the repair, which may need space.
    */
   private void makeRoom(ShardPartition partition, long timestampMs) {
-    if (partition.diskTasks().isRunning()) {
+    // A tiered log gives up only uploaded records, whatever its retention is.
+    if (partition.diskTasks().isRunning() || !(isTiered(partition) || table.hasCurrentSettings())) {
       return;
     }
     work.runDiskTasks(partition); // Earlier tasks stay in the queue until the repair.

@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.disk.FaultyDisk;
+import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A topic's settings may have changed while the broker was stopped. */
 class OutdatedSettingsTest {
-  private final ShardFixture fixture = new ShardFixture(new MemoryDisk());
+  private final FaultyDisk disk = new FaultyDisk(new MemoryDisk(), "memory");
+  private final ShardFixture fixture = new ShardFixture(disk);
 
   private TopicIdPartition restartWithOldRecords(String policy, boolean isCaughtUp)
       throws IOException {
@@ -38,6 +43,30 @@ class OutdatedSettingsTest {
   void retentionWaitsUntilTheImageHasTheRegistration(boolean isCaughtUp) throws IOException {
     TopicIdPartition partition = restartWithOldRecords("delete", isCaughtUp);
     fixture.shard().tidy();
+    fixture.host().runAll();
+    assertEquals(isCaughtUp ? 3 : 0, fixture.log(partition).logStartOffset());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void retentionWaitsAlsoOnAFullDisk(boolean isCaughtUp) throws IOException {
+    TopicIdPartition partition = restartWithOldRecords("delete", isCaughtUp);
+    disk.fail(Fault.FULL, 1, true);
+    var full = new IOException("No space left on device");
+    fixture.shard().failures().onFailure(fixture.partition(partition), full);
+    fixture.host().runAll();
+    assertEquals(LogState.WRITES_REFUSED, fixture.state(partition));
+    fixture.shard().tidy();
+    fixture.host().runAll();
+    assertEquals(isCaughtUp, fixture.log(partition).logStartOffset() > 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void retentionWaitsAlsoAtTheEndOfARepair(boolean isCaughtUp) throws IOException {
+    TopicIdPartition partition = restartWithOldRecords("delete", isCaughtUp);
+    SegmentHolds holds = fixture.shard().holds();
+    holds.release(holds.hold(fixture.partition(partition), () -> {}));
     fixture.host().runAll();
     assertEquals(isCaughtUp ? 3 : 0, fixture.log(partition).logStartOffset());
   }

@@ -4,6 +4,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.leader.ShardLeading;
+import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
  * work. Truncations, moves, deletions and the stop abort it, and then wait for its end.
  */
 public final class SegmentHolds {
+  private final PartitionTable table;
   private final Loop loop;
   private final ShardWork work;
   private final ShardFailures failures;
@@ -32,11 +34,13 @@ public final class SegmentHolds {
    * @param isMoving whether a log is being copied to another directory
    */
   public SegmentHolds(
+      PartitionTable table,
       Loop loop,
       ShardWork work,
       ShardFailures failures,
       ShardLeading leading,
       Predicate<ShardPartition> isMoving) {
+    this.table = table;
     this.loop = loop;
     this.work = work;
     this.failures = failures;
@@ -103,7 +107,7 @@ public final class SegmentHolds {
   }
 
   private void enforceRetention(Hold hold) {
-    if (!hold.isServed()) {
+    if (!hold.isServed() || !table.hasCurrentSettings()) {
       return;
     }
     try {

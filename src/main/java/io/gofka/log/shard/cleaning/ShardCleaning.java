@@ -120,9 +120,10 @@ public final class ShardCleaning {
     return dirtiest;
   }
 
-  /** Before the broker's registration, the image may have an outdated cleanup policy. */
   private boolean canBeCleaned(ShardPartition partition) {
-    return table.isRegistered() && holds.mayHold(partition) && partition.log().config().compact();
+    return table.hasCurrentSettings()
+        && holds.mayHold(partition)
+        && partition.log().config().compact();
   }
 
   private Optional<CleaningScope> due(ShardPartition partition, boolean onceDurable) {

@@ -70,6 +70,14 @@ public final class PartitionTable {
     return isRegisteredIn(image);
   }
 
+  /**
+   * Whether retention and compaction may delete records. Before the registration, the image can
+   * lack a change of a topic's settings from the time when this broker was stopped.
+   */
+  public boolean hasCurrentSettings() {
+    return isRegistered();
+  }
+
   public boolean isRegisteredIn(ClusterImage candidate) {
     return candidate.metadataOffset() >= brokerEpoch;
   }

@@ -162,6 +162,20 @@ class RescueTest {
   }
 
   @Test
+  void olderRecordsOfAPartitionThatBeginsInALaterPackAlsoGetAnHour() {
+    cluster.retentionMs = 10_000;
+    roundWithARecord();
+    long oldestMs = cluster.timestampMs() - DAY_MS;
+    cluster.log(new TopicPartition("plain", 1)).produceAt(oldestMs);
+    round();
+    SimulatedTarget target = fixture.target();
+    fixture.restore(target, EVERYTHING);
+    assertEquals(
+        target.timestampMs() + HOUR_MS,
+        oldestMs + Long.parseLong(target.topics.get("plain").settings.get("retention.ms")));
+  }
+
+  @Test
   void offsetsAloneAreRestoredInARestoredTopicOnlyIfItHasThePointsRecords() {
     cluster.offsets.put(PLAIN, new GroupView.Offset(1, ""));
     cluster.offsets.put(new TopicPartition("plain", 1), new GroupView.Offset(0, ""));

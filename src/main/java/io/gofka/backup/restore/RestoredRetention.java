@@ -2,14 +2,18 @@ package io.gofka.backup.restore;
 
 import io.gofka.backup.BackupException;
 import io.gofka.backup.format.Piece;
+import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.common.TopicRisks;
 import io.gofka.protocol.record.RecordBatch;
+import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The retention of a restored topic.
@@ -46,9 +50,17 @@ public record RestoredRetention(Map<String, String> changed, OptionalLong firstD
         savedMs < Long.MAX_VALUE && ageMs > savedMs / RETENTION_PARTS ? savedMs + ageMs : savedMs;
     OptionalLong firstDeletionInMs = OptionalLong.empty();
     if (savedMs < Long.MAX_VALUE && !packs.isEmpty()) {
-      long oldestAgeMs =
-          Math.max(
-              0, timestampMs - oldest(saved, packs.get(0), chains).orElse(timestampMs - ageMs));
+      // The first pack is enough for an estimate. The hour to look must hold in every partition.
+      Set<Long> firstNumbers =
+          saved.partitions().stream().map(SavedPartition::firstNumber).collect(Collectors.toSet());
+      long oldestMs =
+          packs.stream()
+              .filter(pack -> firstNumbers.contains(pack.name().number()))
+              .limit(savedMs < TIME_TO_LOOK_MS ? packs.size() : 1)
+              .flatMapToLong(pack -> oldest(saved, pack, chains))
+              .min()
+              .orElse(timestampMs - ageMs);
+      long oldestAgeMs = Math.max(0, timestampMs - oldestMs);
       if (savedMs < TIME_TO_LOOK_MS) {
         retentionMs = Math.max(savedMs + ageMs, oldestAgeMs) + TIME_TO_LOOK_MS;
       }
@@ -69,29 +81,35 @@ public record RestoredRetention(Map<String, String> changed, OptionalLong firstD
   }
 
   /**
-   * The oldest timestamp in the pack. If all its batches are deleted, their newest is the bound.
+   * The oldest timestamp of each partition that begins in the pack. If all batches of a partition
+   * in the pack are deleted, their newest timestamp is the bound.
    */
-  private static OptionalLong oldest(
-      SavedTopic saved, ChainReader.Found first, ChainReader chains) {
-    var kept = new LongSummaryStatistics();
-    var deleted = new LongSummaryStatistics();
+  private static LongStream oldest(SavedTopic saved, ChainReader.Found pack, ChainReader chains) {
+    Map<Integer, Long> oldestKept = new HashMap<>();
+    Map<Integer, Long> newestDeleted = new HashMap<>();
     try {
-      for (Piece piece : chains.load(first)) {
+      for (Piece piece : chains.load(pack)) {
+        int index = piece.partition();
+        if (index < 0
+            || index >= saved.partitions().size()
+            || saved.partitions().get(index).firstNumber() != pack.name().number()) {
+          continue;
+        }
         for (RecordBatch batch : piece.batches()) {
-          if (batch.maxTimestamp() >= 0
-              && piece.partition() >= 0
-              && piece.partition() < saved.partitions().size()) {
-            long start = saved.partitions().get(piece.partition()).startOffset();
-            (batch.nextOffset() > start ? kept : deleted).accept(batch.maxTimestamp());
+          if (batch.maxTimestamp() < 0) {
+            continue;
+          }
+          if (batch.nextOffset() > saved.partitions().get(index).startOffset()) {
+            oldestKept.merge(index, batch.maxTimestamp(), Math::min);
+          } else {
+            newestDeleted.merge(index, batch.maxTimestamp(), Math::max);
           }
         }
       }
     } catch (BackupException unreadable) {
-      return OptionalLong.empty(); // The restore reports it, with the offsets that are readable.
+      return LongStream.empty(); // The restore reports it, with the offsets that are readable.
     }
-    if (kept.getCount() > 0) {
-      return OptionalLong.of(kept.getMin());
-    }
-    return deleted.getCount() > 0 ? OptionalLong.of(deleted.getMax()) : OptionalLong.empty();
+    newestDeleted.forEach(oldestKept::putIfAbsent);
+    return oldestKept.values().stream().mapToLong(Long::longValue);
   }
 }

@@ -126,6 +126,13 @@ class ProtectionInCommandsTest {
   }
 
   @Test
+  void doctorRecommendsProtectionWhileNoRuleIsSet() {
+    assertHas(
+        "In production, set " + RULE + " for all brokers.",
+        gofka(0, "doctor").replaceAll("\\s+", " "));
+  }
+
+  @Test
   void doctorNamesTheTopicsWhoseProtectionIsLifted() {
     gofka(0, "topics create mail.in");
     gofka(0, "topics create mail.out");

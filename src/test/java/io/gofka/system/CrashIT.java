@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -118,10 +119,18 @@ class CrashIT {
         }
       }
       broker.kill();
+      Map<Path, Long> wholeSizes = new HashMap<>();
+      for (int i = 0; i < partitions; i++) {
+        Path segment = segment(broker, new TopicPartition("many", i));
+        wholeSizes.put(segment, Files.size(segment));
+      }
       int inTheMiddle = 0;
       for (int round = 1; round <= RECOVERIES; round++) {
-        for (int i = 0; i < partitions; i++) {
-          tear(segment(broker, new TopicPartition("many", i)));
+        for (var whole : wholeSizes.entrySet()) {
+          // A log that is still torn gets no write. Two torn writes would be a damaged batch.
+          if (Files.size(whole.getKey()) == whole.getValue()) {
+            tear(whole.getKey());
+          }
         }
         int before = broker.log().length();
         int repairs = 20 * round;

@@ -161,17 +161,26 @@ class RepairAfterGiveUpTest {
     shards.append(19);
     shards.end(7, EndTxnMarker.Type.COMMIT);
     shards.append(3);
+    damageBoth(1, 20);
+    giveUpOnlyOnTheLeader();
+    shards.broker(2).disk().removeRot();
+  }
+
+  private void damageBoth(long... offsets) {
     shards.age();
-    for (int broker = 1; broker <= 2; broker++) {
-      shards.flip(broker, 1, IN_RECORDS);
-      shards.flip(broker, 20, IN_RECORDS);
+    for (long offset : offsets) {
+      shards.flip(1, offset, IN_RECORDS);
+      shards.flip(2, offset, IN_RECORDS);
     }
+  }
+
+  /** The follower is cut off before it can repair its log. */
+  private void giveUpOnlyOnTheLeader() {
     shards.scrub(1);
     shards.giveUp(shards.giveUp(List.of()).ranges());
     shards.isolate(2);
     shards.cluster.advance(5_000);
     assertEquals(List.of(), shards.damage(1));
-    shards.broker(2).disk().removeRot();
   }
 
   private List<Long> markers(int broker) throws IOException {
@@ -210,6 +219,34 @@ class RepairAfterGiveUpTest {
     shards.cluster.lead("t", 1, 2, 1); // As the controller does for an offline replica.
     shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
     assertEquals(List.of(1L), markers(2), "the log is copied again");
+  }
+
+  private List<Long> producersOfMarkers(int broker) throws IOException {
+    return shards.batches(broker).stream()
+        .filter(RecordBatch::isControl)
+        .map(RecordBatch::producerId)
+        .toList();
+  }
+
+  /** All markers have the same size, so the index doesn't tell them apart. */
+  @Test
+  void restoredMarkerDoesNotPassForTheMarkerOfAnotherProducer() throws IOException {
+    shards.putInTransaction(7, "long");
+    shards.putInTransaction(8, "short");
+    shards.end(8, EndTxnMarker.Type.COMMIT);
+    shards.append(17);
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(2, 20);
+    giveUpOnlyOnTheLeader();
+    assertEquals(List.of(7L, 8L), producersOfMarkers(1));
+    shards.broker(2).disk().removeRot();
+    shards.flip(2, 20, IN_RECORDS);
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(List.of(8L, 7L), producersOfMarkers(2));
   }
 
   @Test

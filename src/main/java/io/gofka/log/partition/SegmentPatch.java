@@ -33,6 +33,7 @@ public final class SegmentPatch {
   private final boolean isCompacted;
   // Also by a gap that was given up, or by copying from a compacted log.
   private final boolean mayHaveChanged;
+  private final long givenUpEndOffset;
   private final OptionalLong writtenMs;
 
   SegmentPatch(PartitionLog log, Disk disk, SegmentCheck check, DiskFile file) {
@@ -41,6 +42,7 @@ public final class SegmentPatch {
     this.file = file;
     this.isCompacted = log.config().compact() || log.compaction().firstDirtyOffset() > 0;
     this.mayHaveChanged = log.compaction().mayHaveChanged(check.segment());
+    this.givenUpEndOffset = log.compaction().removals().givenUpEndOffset();
     this.writtenMs = check.segment().writtenMs();
   }
 
@@ -90,8 +92,9 @@ public final class SegmentPatch {
 
   /**
    * The index proves the headers. In a compacted log it can't prove the records, since compaction
-   * may leave different records of equal size. But of each damaged batch, either the CRC or the
-   * rest is usually intact.
+   * may leave different records of equal size. Neither can it prove a marker where records were
+   * given up: another producer's marker may have been restored at its offset. But of each damaged
+   * batch, either the CRC or the rest is usually intact.
    */
   boolean isSame(Span span, Copy copy) {
     int length = span.to() - span.from();
@@ -106,7 +109,9 @@ public final class SegmentPatch {
         || hash != span.hashAfter()) {
       return false;
     }
-    if (!isCompacted && !(mayHaveChanged && batches.stream().anyMatch(SegmentPatch::isThinned))) {
+    if (!isCompacted
+        && !(mayHaveChanged && batches.stream().anyMatch(SegmentPatch::isThinned))
+        && !mayHaveOtherMarkers(copy, batches)) {
       return true;
     }
     ByteBuf damaged;
@@ -121,6 +126,11 @@ public final class SegmentPatch {
     } finally {
       damaged.release();
     }
+  }
+
+  private boolean mayHaveOtherMarkers(Copy copy, List<RecordBatch> batches) {
+    long endOffset = Math.max(givenUpEndOffset, copy.source().givenUpEndOffset());
+    return batches.stream().anyMatch(batch -> batch.isControl() && batch.baseOffset() < endOffset);
   }
 
   private static boolean isThinned(RecordBatch batch) {

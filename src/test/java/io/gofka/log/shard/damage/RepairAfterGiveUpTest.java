@@ -221,6 +221,31 @@ class RepairAfterGiveUpTest {
     assertEquals(List.of(1L), markers(2), "the log is copied again");
   }
 
+  /** The follower has offset 1 already, and waits at the lost marker. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void followerThatEndsBetweenLostOffsetsGetsTheCommitMarker(boolean isReadableAgain) {
+    shards.putInTransaction(7, "committed");
+    shards.append(9);
+    leaveFollowerBehind();
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(1);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    giveUpOnlyOnTheLeader();
+    if (isReadableAgain) {
+      shards.broker(2).disk().removeRot();
+    }
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(shards.log(1).logEndOffset(), shards.log(2).logEndOffset());
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+  }
+
   private List<Long> producersOfMarkers(int broker) throws IOException {
     return shards.batches(broker).stream()
         .filter(RecordBatch::isControl)

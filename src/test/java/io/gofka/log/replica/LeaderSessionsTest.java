@@ -46,6 +46,29 @@ class LeaderSessionsTest extends LedPartition {
   }
 
   @Test
+  void logThatEndsBeforeItsLastEpochBeginsHereDiverges() {
+    append(5);
+    assertEquals(
+        List.of(new Send(2, new Diverged(TOPIC, 0, EPOCH, 1, new OffsetAndEpoch(10, 3)))),
+        followEffects(2, 1, 10, EPOCH, 0));
+    follow(2, 2, 11, EPOCH);
+  }
+
+  @Test
+  void epochMayHaveBegunAmongCompactedRecords() {
+    append(5);
+    log.expireBelow(10);
+    follow(2, 1, 10, EPOCH);
+  }
+
+  @Test
+  void epochMayHaveBegunAmongDeletedRecords() {
+    append(5);
+    log.deleteBefore(10);
+    follow(2, 1, 10, EPOCH);
+  }
+
+  @Test
   void logThatBeginsBehindTheFollowersEndSaysWhere() {
     log.deleteBefore(6);
     assertEquals(

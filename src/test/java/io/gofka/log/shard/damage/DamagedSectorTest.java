@@ -331,6 +331,25 @@ class DamagedSectorTest {
     assertArrayEquals(written, consumed);
   }
 
+  /** The leader has records of that epoch too, but first more records of the true epoch. */
+  @Test
+  void laggingFollowerWithAFalseEpochCatchesUp() throws IOException {
+    start(3);
+    append(RECORDS);
+    shards.isolate(3);
+    shards.append(2);
+    shards.cluster.lead("t", 1, 3, 1, 2);
+    shards.cluster.advance(100);
+    shards.append(2);
+    flipLastEpoch(3, 1);
+    shards.broker(3).kill();
+    assertEquals(3, shards.log(3).lastBatchEpoch());
+    shards.connect();
+    shards.cluster.advance(30_000);
+    assertEquals(RECORDS + 4, shards.log(3).logEndOffset());
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
   // ---- a partition's only replica
 
   @ParameterizedTest

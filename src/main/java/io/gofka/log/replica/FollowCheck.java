@@ -52,6 +52,12 @@ final class FollowCheck {
       return Optional.of(
           new LeaderMessage.Diverged(topicId, partition, leaderEpoch, follow.session(), end.get()));
     }
+    Optional<OffsetAndEpoch> earlier = earlierEpochAtFollowersEnd(follow);
+    if (earlier.isPresent()) {
+      return Optional.of(
+          new LeaderMessage.Diverged(
+              topicId, partition, leaderEpoch, follow.session(), earlier.get()));
+    }
     if (endsLikeTheBucket(follow)) {
       return Optional.empty();
     }
@@ -61,6 +67,20 @@ final class FollowCheck {
       return Optional.of(beginsAt(logStartOffset, follow));
     }
     return Optional.empty();
+  }
+
+  /**
+   * The end of the earlier epochs, if the follower's last record has one of them here. No CRC
+   * protects a batch's epoch, and a follower with too high an epoch would refuse the next records.
+   * Where this log lacks records, an epoch may have begun earlier than this log shows.
+   */
+  private Optional<OffsetAndEpoch> earlierEpochAtFollowersEnd(Follow follow) {
+    long compactedEnd = Math.max(log.expiredEndOffset(), log.replacingEndOffset());
+    if (follow.fetchOffset() <= Math.max(log.logStartOffset(), compactedEnd)) {
+      return Optional.empty();
+    }
+    return log.epochEnd(follow.lastFetchedEpoch() - 1)
+        .filter(end -> end.offset() >= follow.fetchOffset());
   }
 
   /** This log continues the bucket, so such a follower goes on also while the bucket is down. */

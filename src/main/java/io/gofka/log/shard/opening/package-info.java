@@ -40,5 +40,9 @@
  * batch again. An election ignores such an epoch if a longer log has committed that batch, by its
  * high watermark. After a power failure, the stored high watermark is up to five seconds old. So a
  * false epoch in the last seconds' batches can still win, and the later records are set aside.
+ *
+ * <p>A follower with a false epoch can stay out of sync until its log is deleted: if the leader has
+ * compacted past the follower's end, or if the epoch hasn't begun and the log was opened before the
+ * image had the broker's registration.
  */
 package io.gofka.log.shard.opening;

@@ -93,6 +93,36 @@ class MirroredPartitionTest {
   }
 
   @Test
+  void electionAtTheSourceIsReportedIfCompactionHasRemovedTheLastBatch() {
+    copyCompactedUpTo10AndFail();
+    SourceLeader elected = new SourceLeader(2, 8, TOPIC);
+    find(elected);
+    assertEquals(new Fetch(elected, 9), next());
+    partition.onFetched(0, 22, batch(20, 20), nowMs);
+    assertEquals(new ReportUnsure(new Append(10, batch(20, 20))), done());
+    assertEquals(new Append(10, batch(20, 20)), done());
+    assertEquals(new Fetch(elected, 21), next());
+    partition.onFetched(0, 22, batch(21, 21), nowMs);
+    assertEquals(new Append(21, batch(21, 21)), next());
+  }
+
+  @Test
+  void newLeaderReportsALastBatchThatItCannotCompare() {
+    partition.onTopic(State.COPYING, true);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 21, batch(20, 20));
+    assertEquals(new ReportUnsure(new Append(10, batch(20, 20))), next());
+  }
+
+  @Test
+  void removedLastBatchIsNotReportedWithoutAnElectionAtTheSource() {
+    copyCompactedUpTo10AndFail();
+    find(LEADER);
+    fetched(9, 0, 21, batch(20, 20));
+    assertEquals(new Append(10, batch(20, 20)), next());
+  }
+
+  @Test
   void laggingHighWatermarkIsWaitedFor() {
     beginWith(batch(5, 9));
     fetched(9, 0, 5);
@@ -362,6 +392,14 @@ class MirroredPartitionTest {
     nowMs += CONFIRM_MS;
     fetched(0, 0, 20);
     assertEquals(new Fetch(LEADER, 0), next());
+  }
+
+  private void copyCompactedUpTo10AndFail() {
+    partition.onTopic(State.COPYING, true);
+    beginEmpty();
+    fetched(0, 0, 10, batch(0, 4), batch(5, 9));
+    done();
+    partition.onFailed(next(), "No broker answers.", nowMs);
   }
 
   private void closeGapFrom10To20() {

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 final class PartitionCopy {
   private static final int MAX_RESTARTS = 3;
   private static final String MISSED_DELETIONS =
-      "The copy took longer than delete.retention.ms, and may have missed a tombstone or the end of a transaction.";
+      "The copy took longer than delete.retention.ms or met an election, and may have missed a tombstone or the end of a transaction.";
 
   private final TopicIdPartition id;
   private final TopicCopy.Cleaning cleaning;

@@ -57,7 +57,8 @@ public sealed interface CopyStep {
   record MoveStart(long logEndOffset, long logStartOffset) implements CopyStep {}
 
   /**
-   * Tells the controller that the topic may have missed deletions. Answered by {@code onDone}.
+   * Tells the controller that the topic may have missed deletions, or a loss at the source.
+   * Answered by {@code onDone}.
    *
    * @param next follows only then, because no later leader would see what these batches lack
    */

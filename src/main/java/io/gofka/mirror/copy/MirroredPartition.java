@@ -32,7 +32,8 @@ import java.util.UUID;
  * <p>Fetches name the source's leader epoch, so the source refuses them after any election. After
  * each failure, and in each new instance, the last local batch is fetched again and compared before
  * anything is appended. If either cluster has removed that batch, mirroring continues without the
- * comparison. The local log is never truncated, because the source may no longer have its records.
+ * comparison, and a compacted topic is reported as unsure if the source may have had an election.
+ * The local log is never truncated, because the source may no longer have its records.
  *
  * <p>The steps follow the topic's state: COPYING fetches and appends, ENDING ends and reports,
  * STOPPED and PROMOTED do nothing.
@@ -90,6 +91,9 @@ public final class MirroredPartition {
 
   private Overlap overlap = Overlap.UNCHECKED;
   private Optional<BatchHeader> uncomparedBatch = Optional.empty();
+
+  /** The source's leader epoch at the last comparison or append. No election precedes epoch 0. */
+  private int comparedEpoch;
 
   /** The source's start, if this leader has said that it lies beyond the local end; otherwise 0. */
   private long resumeOffset;
@@ -321,13 +325,13 @@ public final class MirroredPartition {
     RecordBatch first = batches.get(0);
     if (first.baseOffset() > local.lastOffset()) {
       uncomparedBatch = Optional.of(local);
-    }
-    if (first.baseOffset() > local.lastOffset()
-        || SourceBatches.isSame(local, first, isCompacted)) {
-      copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList(), nowMs);
+    } else if (SourceBatches.isSame(local, first, isCompacted)) {
+      comparedEpoch = leader.epoch();
     } else {
       stopAsDiverged(comparedOffset());
+      return;
     }
+    copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList(), nowMs);
   }
 
   private void copy(List<RecordBatch> batches, long nowMs) {
@@ -374,8 +378,15 @@ public final class MirroredPartition {
     appended = BatchHeader.of(batches.get(batches.size() - 1));
     boolean isEmpty = logStartOffset == logEndOffset;
     missedDeletions.onComplete(isEmpty ? askedAtMs : source.completeAskedAtMs());
-    boolean isUnsure = !isEmpty && missedDeletions.arePossible(logEndOffset, batches, nowMs);
+    boolean isUnsure =
+        !isEmpty
+            && (mayHaveDiverged() || missedDeletions.arePossible(logEndOffset, batches, nowMs));
     decided = isUnsure ? new ReportUnsure(append) : append;
+  }
+
+  /** Whether compaction may hide that the source has lost local records in an election. */
+  private boolean mayHaveDiverged() {
+    return isCompacted && leader.epoch() != comparedEpoch && source.logStartOffset() < logEndOffset;
   }
 
   private void skipTo(long offset) {
@@ -398,6 +409,7 @@ public final class MirroredPartition {
     inFlight = null;
     problem = "";
     if (done instanceof Append) {
+      comparedEpoch = leader.epoch();
       lastBatch = Optional.of(appended);
       logEndOffset = appended.lastOffset() + 1;
       source.onCopied(logEndOffset);

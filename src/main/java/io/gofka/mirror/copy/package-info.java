@@ -19,6 +19,11 @@
  *   <li>It is behind by {@code delete.retention.ms}, and the source's batches lack an offset.
  * </ul>
  *
+ * <p>Compaction at the source can also remove the last copied batch, which would show that the
+ * source has lost records in an election. The topic then becomes {@code unsure} with its next
+ * batch, unless the source's leader epoch is known to be unchanged. That epoch isn't stored, so a
+ * new local leader knows this only for epoch 0.
+ *
  * <p>Cutting the source's {@code delete.retention.ms} to less than a quarter can also make the
  * topic {@code unsure}. If that setting was cut and restored while the mirror was down, the mirror
  * can't know: run {@code verify}.

@@ -9,7 +9,7 @@ public enum TopicState {
   PAUSED("paused", ""),
   UNSURE(
       "unsure",
-      "It was behind for longer than delete.retention.ms, and may have missed deletions. Run"
+      "It was behind, and the source's compaction may hide deletions or lost records. Run"
           + " `gofka mirror verify`. If that finds a difference, delete the topic here."),
   DIVERGED("stopped: diverged", "The source has lost records that are here. " + Remedies.KEEP),
   DELETED("stopped: deleted", Remedies.KEEP),

@@ -125,7 +125,7 @@ class MirrorReportTest {
 
         a: It is gone. Keep the records with `gofka mirror promote --force`, or delete the topic here to copy it again.
         b: Topic b exists here.
-        c: It was behind for longer than delete.retention.ms, and may have missed deletions. Run `gofka mirror verify`. If that finds a difference, delete the topic here.
+        c: It was behind, and the source's compaction may hide deletions or lost records. Run `gofka mirror verify`. If that finds a difference, delete the topic here.
         d: d-0 has no leader.
         d: The source deleted records before they were copied. Skipped: 1,040. A longer retention there prevents this.
         """,

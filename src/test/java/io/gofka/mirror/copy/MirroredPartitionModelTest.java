@@ -13,6 +13,7 @@ import io.gofka.mirror.copy.CopyStep.FindEnd;
 import io.gofka.mirror.copy.CopyStep.FindLeader;
 import io.gofka.mirror.copy.CopyStep.FindRange;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
+import io.gofka.mirror.copy.CopyStep.ReportUnsure;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.SimulatedSource.Answer;
 import io.gofka.protocol.record.RecordBatch;
@@ -168,6 +169,9 @@ class MirroredPartitionModelTest {
             () -> partition.onLocalLog(start, start, end, last().map(BatchHeader::of)));
       } else if (step instanceof Stop stop) {
         stop(stop.reason());
+        return Optional.of(partition::onDone);
+      } else if (step instanceof ReportUnsure) {
+        assertTrue(isCompacted, "only compaction makes a topic unsure");
         return Optional.of(partition::onDone);
       }
       boolean isWhole = step instanceof Append append ? append(append) : move((MoveStart) step);

@@ -195,6 +195,24 @@ class GiveUpTest {
     assertTrue(shards.batches(1).get(markerOffset).isControl());
   }
 
+  /** The older snapshot lies between the lost offsets, and has the transaction as open. */
+  @Test
+  void recoveryFromAnOlderSnapshotFindsTheCommitMarker() throws IOException {
+    shards = new RottingShards(1, Map.of());
+    shards.putInTransaction(7, "key");
+    shards.append(19);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.flip(1, 1, IN_RECORDS);
+    shards.flip(1, marker, IN_RECORDS);
+    scrubAndGiveUp();
+    assertEquals(List.of(), shards.damage(1));
+
+    shards.broker(1).disk().delete(LogFiles.producers("t-0", marker + 1));
+    shards.broker(1).kill();
+
+    assertEquals(0, shards.log(1).producers().openTransactions(), "open transactions");
+  }
+
   @Test
   void restoredMarkerStillFencesItsProducer() throws IOException {
     shards = new RottingShards(1, Map.of());

@@ -254,6 +254,30 @@ class RepairAfterGiveUpTest {
         .toList();
   }
 
+  /** The follower has passed the offset of the marker that it needs. */
+  @Test
+  void laggingFollowerGetsCommitMarkersThatHaveExchangedTheirOffsets() throws IOException {
+    shards.putInTransaction(7, "long");
+    shards.putInTransaction(8, "short");
+    shards.end(8, EndTxnMarker.Type.COMMIT);
+    shards.append(7);
+    leaveFollowerBehind();
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(2);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    giveUpOnlyOnTheLeader();
+    assertEquals(List.of(7L, 8L), producersOfMarkers(1));
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
   /** All markers have the same size, so the index doesn't tell them apart. */
   @Test
   void restoredMarkerDoesNotPassForTheMarkerOfAnotherProducer() throws IOException {

@@ -42,6 +42,14 @@ public record Removals(long expiredEndOffset, long replacingEndOffset, long give
     return givenUpEndOffset > 0 && expiredEndOffset == 0 && replacingEndOffset == 0;
   }
 
+  /**
+   * A replica that ends below this offset may miss a tombstone or a marker if it goes on with this
+   * log. A marker that was given up may have been restored before that replica's end.
+   */
+  public long continuableFrom() {
+    return Math.max(expiredEndOffset, givenUpEndOffset);
+  }
+
   /** The removals of both. */
   Removals and(Removals other) {
     return new Removals(

@@ -202,8 +202,8 @@ public final class RestoredMarkers {
    * soonest chooses first, so all markers find room if they had room before the damage.
    *
    * <p>A commit marker takes the first possible offset, so it is written no later than the lost
-   * marker is removed. It is repeated at the last possible offset that stays free, for a follower
-   * whose log ends between the first offset and the lost marker.
+   * marker is removed. It is repeated at the last possible offset that stays free, because a
+   * producer snapshot between the first offset and the lost marker has the transaction as open.
    *
    * @param lost ascending
    * @param logStartOffset earlier records need no marker

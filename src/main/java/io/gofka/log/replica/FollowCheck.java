@@ -75,8 +75,8 @@ final class FollowCheck {
    * Where this log lacks records, an epoch may have begun earlier than this log shows.
    */
   private Optional<OffsetAndEpoch> earlierEpochAtFollowersEnd(Follow follow) {
-    long compactedEnd = Math.max(log.expiredEndOffset(), log.replacingEndOffset());
-    if (follow.fetchOffset() <= Math.max(log.logStartOffset(), compactedEnd)) {
+    long gapsEnd = Math.max(log.expiredEndOffset(), log.replacingEndOffset());
+    if (follow.fetchOffset() <= Math.max(log.logStartOffset(), gapsEnd)) {
       return Optional.empty();
     }
     return log.epochEnd(follow.lastFetchedEpoch() - 1)

@@ -42,10 +42,10 @@ import java.util.UUID;
  *       then (KIP-966) are so because they have all committed records.
  *   <li>A follower's offset counts only after the follower's log was found to be a prefix of this
  *       one, never on its own (KAFKA-13141).
- *   <li>A follower that may have missed a tombstone or marker which compaction has removed copies
- *       the whole log again. So does one whose own compaction relied on records that it doesn't
- *       have. A replica that can be elected cleanly has all committed records, and is never asked
- *       to.
+ *   <li>A follower that may have missed a tombstone or marker which has expired or was given up
+ *       copies the whole log again. So does one whose own compaction relied on records that it
+ *       doesn't have. A replica that can be elected cleanly has all committed records, and is never
+ *       asked to.
  *   <li>A follower joins the ISR when it has all committed records and all that the log had when
  *       this epoch began, if the following process is the registered one and is neither fenced nor
  *       in controlled shutdown (KIP-841, KIP-903). It leaves the ISR when it was not caught up for
@@ -252,8 +252,8 @@ public final class LeaderReplica {
   }
 
   /**
-   * Compaction is about to remove tombstones or markers below this offset: followers that are not
-   * beyond it can't continue their logs.
+   * Compaction or a repair is about to remove tombstones or markers below this offset: followers
+   * that are not beyond it can't continue their logs.
    */
   public List<Effect> onExpiring(long endOffset) {
     List<Effect> effects = new ArrayList<>(0);

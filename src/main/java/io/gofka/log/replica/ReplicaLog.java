@@ -32,7 +32,10 @@ public interface ReplicaLog {
 
   long highWatermark();
 
-  /** Compaction may have removed tombstones and transaction markers below this offset. */
+  /**
+   * Tombstones and transaction markers below this offset may be missing: compaction has removed
+   * them, or an operator has given them up.
+   */
   long expiredEndOffset();
 
   /** Compaction may have removed records because later ones below this offset replace them. */

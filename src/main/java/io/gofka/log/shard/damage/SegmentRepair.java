@@ -335,7 +335,7 @@ final class SegmentRepair {
       return;
     }
     // Followers that are catching up can't be waited for: they wait at the damage.
-    parts.holds.expire(partition, rules.removals().expiredEndOffset());
+    parts.holds.expire(partition, rules.removals().continuableFrom());
     try {
       rewrite.install(indexed, rules);
     } catch (IOException failure) {

@@ -262,8 +262,8 @@ public final class ShardFollowing {
         perform(partition, followed, followed.replica().onTruncated(loop.nowMs())); // It pauses.
       } else if (effect instanceof FollowerReplica.ReplicateAgain) {
         LOG.warn(
-            "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"
-                + " has removed records without which the two would differ in some keys."
+            "{}: the log is deleted and copied again from leader {}: it ends at {}, and the two"
+                + " could differ because records were compacted away or given up."
                 + " The old log is set aside until the replica is in sync",
             partition.id(),
             followed.leaderId(),

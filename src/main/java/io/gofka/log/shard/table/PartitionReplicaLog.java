@@ -45,7 +45,7 @@ record PartitionReplicaLog(ShardPartition partition) implements ReplicaLog {
 
   @Override
   public long expiredEndOffset() {
-    return log().compaction().removals().expiredEndOffset();
+    return log().compaction().removals().continuableFrom();
   }
 
   @Override

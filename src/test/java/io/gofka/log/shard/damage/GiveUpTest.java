@@ -237,6 +237,7 @@ class GiveUpTest {
     shards.flip(1, 17, IN_RECORDS);
     shards.connect();
     scrubAndGiveUp();
+    shards.cluster.advance(5_000); // The follower copies the log again.
 
     shards.makeUnreadable(2, 5);
     shards.scrub(2);

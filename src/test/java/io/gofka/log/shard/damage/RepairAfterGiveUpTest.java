@@ -106,6 +106,7 @@ class RepairAfterGiveUpTest {
     }
     shards.append(3);
     giveUp(first + 6, 1);
+    shards.cluster.advance(5_000); // The follower copies the log again.
     byte[] before = shards.broker(broker).bytes(shards.id);
 
     for (int i = 0; i < 5; i++) {
@@ -133,7 +134,8 @@ class RepairAfterGiveUpTest {
     shards.giveUp(shards.giveUp(List.of()).ranges());
     shards.cluster.cut(1, 2);
     shards.cluster.cut(2, 3);
-    shards.cluster.advance(5_000);
+    shards.cluster.advance(10_000);
+    assertEquals(shards.log(1).logEndOffset(), shards.log(3).logEndOffset());
     assertEquals(List.of(), shards.log(3).reader().aborted(0, aborted + 1));
     shards.broker(2).disk().removeRot();
     shards.cluster.cut(1, 3);

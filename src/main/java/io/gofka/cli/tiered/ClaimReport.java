@@ -69,7 +69,7 @@ record ClaimReport(ClaimBucketResponse preview) {
                       it.folder(), it.count(), Bytes.text(it.sizeBytes()), time(it.latestMs())));
       table.print(out);
       out.println(
-          "If this cluster began from a backup, these uploads have the records that the backup"
+          "If this cluster began from a cold copy, these uploads have the records that the copy"
               + " lacks. To keep them, first run `gofka tiered restore` in a second cluster.");
       out.println();
     }

@@ -326,7 +326,7 @@ public final class TieredPartition {
     if (sharing.mark().isEmpty() && checks.highestGeneration() > pointer.generation() + 1) {
       // Once the generations are level, a leader of release 0.2.0 would delete those objects.
       obstacle =
-          "The folder %s has uploads of a copy of this cluster, or from after its backup. Uploads wait until all nodes are upgraded."
+          "The folder %s has uploads of a copy of this cluster, or from after the cold copy that it began from. Uploads wait until all nodes are upgraded."
               .formatted(folder);
       return maybeLoad();
     }

@@ -53,7 +53,7 @@ public record BucketOwnership(
             sign ->
                 "Deletions in the bucket are paused: another cluster with the same id has used it ("
                     + sign
-                    + "), as after a start from copied disks or a backup. Stop the cluster that is"
+                    + "), as after a start from copied disks. Stop the cluster that is"
                     + " not needed, and run `gofka tiered claim` in the cluster that stays.");
   }
 

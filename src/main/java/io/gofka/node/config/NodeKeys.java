@@ -177,9 +177,10 @@ public final class NodeKeys {
       SERVER_KEYS.add(
           ofNumber("server.cluster.controllers", null, 1, 100),
           "Number of controllers that a new cluster begins with; the same on each of them. More than"
-              + " half of them must have found each other before they form a quorum. Required on"
-              + " controllers with server.cluster.discovery, unless server.cluster.peers names"
-              + " them.");
+              + " half of them must have found each other before they form a quorum. While the"
+              + " quorum has fewer voters than this number, a new controller becomes a voter by"
+              + " itself. Required on controllers with server.cluster.discovery, unless"
+              + " server.cluster.peers names them.");
 
   public static final ConfigKey<Long> KRAFT_TIMEOUT =
       CLUSTER_KEYS.add(

@@ -7,7 +7,7 @@ record Doubt(TopicIdPartition partition, String folder, Reason reason) {
   enum Reason {
     ONLY_OFFSETS_FIT("fits only by its name and offsets, and may be another topic's"),
     AHEAD_OF_THE_LOGS(
-        "has uploads or deletions that the logs don't show, as if the disks are a copy or a backup, or have lost power"),
+        "has uploads or deletions that the logs don't show, as if the disks are a cold copy, or have lost power"),
     DIFFERS_FROM_A_STALE_LOG(
         "differs from the surviving log, whose last records may be uncommitted"),
     FIRST_MARKS(
@@ -17,8 +17,7 @@ record Doubt(TopicIdPartition partition, String folder, Reason reason) {
     LATER_START(
         "has uploads or deletions from a later start of this cluster or of a copy, and no surviving log confirms them"),
     NOT_COMMITTED("ends with an upload that is older than the metadata, but unknown to it"),
-    SHARED_MARK(
-        "may end with the original's uploads, if this cluster began as a copy or from a backup"),
+    SHARED_MARK("may end with the original's uploads, if this cluster began from copied disks"),
     NO_LOGS("has uploads, but the topic has no logs");
 
     private final String words;

@@ -28,7 +28,7 @@ public final class FileRejoin {
   private static final String NEW_METADATA = METADATA + ".new";
 
   private static final String WITHOUT_OTHERS =
-      "This node is configured as the only controller. Restore a backup, or move the directory 'metadata' away and recover from an export or a broker's copy: see docs/disaster-recovery.md. If controllers were added since, list them in server.cluster.peers and run 'gofka metadata rejoin' instead.";
+      "This node is configured as the only controller. Restore a cold copy, or move the directory 'metadata' away and recover from an export or a broker's copy: see docs/disaster-recovery.md. If controllers were added since, list them in server.cluster.peers and run 'gofka metadata rejoin' instead.";
 
   private FileRejoin() {}
 

@@ -152,8 +152,7 @@ class RejoinQuorumTest {
 
     for (String refusal : List.of(node.refusedStart(), rejoin(1, 1))) {
       assertTrue(
-          refusal.contains("Restore a backup, or move the directory 'metadata' away and recover"),
-          refusal);
+          refusal.contains("Restore a cold copy, or move the directory 'metadata' away"), refusal);
       assertTrue(refusal.contains("If controllers were added"), refusal);
     }
     assertTrue(Files.exists(data(1).resolve("metadata/vote")));

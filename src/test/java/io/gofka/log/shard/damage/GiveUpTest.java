@@ -2,6 +2,7 @@ package io.gofka.log.shard.damage;
 
 import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.OffsetRange;
@@ -11,6 +12,8 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.ScrubLogs;
+import io.gofka.log.partition.DamagedRangesException;
+import io.gofka.log.partition.TruncationCheck;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.TieredShards;
@@ -205,12 +208,80 @@ class GiveUpTest {
     shards.flip(1, 1, IN_RECORDS);
     shards.flip(1, marker, IN_RECORDS);
     scrubAndGiveUp();
-    assertEquals(List.of(), shards.damage(1));
 
-    shards.broker(1).disk().delete(LogFiles.producers("t-0", marker + 1));
-    shards.broker(1).kill();
+    recoverFromTheOlderSnapshot();
 
     assertEquals(0, shards.log(1).producers().openTransactions(), "open transactions");
+  }
+
+  @Test
+  void recoveryFromAnOlderSnapshotFindsCommitMarkersThatHaveExchangedTheirOffsets()
+      throws IOException {
+    giveUpTheMarkersOfTwoProducers();
+
+    recoverFromTheOlderSnapshot();
+
+    assertEquals(0, shards.log(1).producers().openTransactions(), "open transactions");
+  }
+
+  /** No marker is restored for such a transaction. */
+  @Test
+  void recoveryFromAnOlderSnapshotForgetsATransactionThatIsWhollyGivenUp() throws IOException {
+    shards = new RottingShards(1, Map.of());
+    long first = shards.putInTransaction(7, "key");
+    shards.append(19);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.flip(1, first, IN_RECORDS);
+    shards.flip(1, marker, IN_RECORDS);
+    scrubAndGiveUp();
+
+    recoverFromTheOlderSnapshot();
+
+    assertEquals(0, shards.log(1).producers().openTransactions(), "open transactions");
+  }
+
+  @Test
+  void recoveryFromAnOlderSnapshotKeepsATransactionThatIsStillOpen() throws IOException {
+    shards = new RottingShards(1, Map.of());
+    shards.putInTransaction(7, "open");
+    shards.append(20);
+    shards.flip(1, 17, IN_RECORDS);
+    scrubAndGiveUp();
+
+    recoverFromTheOlderSnapshot();
+
+    assertEquals(1, shards.log(1).producers().openTransactions(), "open transactions");
+  }
+
+  /** Damage can be repaired only while the log is open. */
+  @Test
+  void truncationToAnOlderSnapshotWaitsForTheRepairOfItsTransactions() throws IOException {
+    giveUpTheMarkersOfTwoProducers();
+    shards.ruinHeader(1, 5);
+
+    assertThrows(DamagedRangesException.class, new TruncationCheck(shards.log(1), 15)::run);
+  }
+
+  /** Producer 7 gets its marker at offset 2 instead of 20, before the older snapshot. */
+  private void giveUpTheMarkersOfTwoProducers() throws IOException {
+    shards = new RottingShards(1, Map.of());
+    shards.putInTransaction(7, "long");
+    shards.putInTransaction(8, "short");
+    long first = shards.end(8, EndTxnMarker.Type.COMMIT);
+    shards.append(17);
+    long second = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.flip(1, first, IN_RECORDS);
+    shards.flip(1, second, IN_RECORDS);
+    scrubAndGiveUp();
+  }
+
+  /** That snapshot is where the second segment begins. */
+  private void recoverFromTheOlderSnapshot() throws IOException {
+    assertEquals(List.of(), shards.damage(1));
+    var broker = shards.broker(1);
+    broker.disk().delete(LogFiles.producers(shards.log(1).folder(), shards.log(1).logEndOffset()));
+    assertEquals(1, broker.disk().files(LogFiles.PRODUCERS).size(), "remaining snapshots");
+    broker.kill();
   }
 
   @Test

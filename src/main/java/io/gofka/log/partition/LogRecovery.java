@@ -480,6 +480,9 @@ public final class LogRecovery {
             isOnlyReplica ? tailOffset : 0,
             past.isPresent() && !isOnlyReplica);
     aborted.findBefore(snapshot.offset(), segments, replay);
+    if (snapshot.offset() < cleaned.removals().continuableFrom()) {
+      OutdatedTransactions.removeFrom(snapshot, segments, replay);
+    }
     long from = Math.min(snapshot.offset(), epochsKnownTo);
     for (Segment segment : segments) {
       if (segment.endOffset() <= from || segment.sizeBytes() == 0) {

@@ -293,7 +293,7 @@ final class LogRetention {
     long start = offset;
     for (int i = segments.countBelow(offset); i > 0; i--) {
       long baseOffset = segments.get(i).baseOffset();
-      if (baseOffset <= openOffset || snapshots.isCompleteAt(baseOffset)) {
+      if (baseOffset <= openOffset || restoresTransactionsAt(baseOffset)) {
         break;
       }
       start = Math.max(logStartOffset, segments.get(i - 1).baseOffset());
@@ -304,7 +304,13 @@ final class LogRetention {
   /** See {@link LogTier#beginsWithCompleteSnapshot}. */
   boolean beginsWithCompleteSnapshot() {
     long firstOffset = segments.first().baseOffset();
-    return firstOffset == 0 || snapshots.isCompleteAt(firstOffset);
+    return firstOffset == 0 || restoresTransactionsAt(firstOffset);
+  }
+
+  /** A snapshot that may have {@link OutdatedTransactions} counts as incomplete. */
+  private boolean restoresTransactionsAt(long offset) {
+    return offset >= log.compaction().removals().continuableFrom()
+        && snapshots.isCompleteAt(offset);
   }
 
   /** See {@link PartitionLog#prepareTruncationTo}. */

@@ -5,6 +5,7 @@ import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.platform.disk.Disk;
@@ -110,6 +111,15 @@ final class LogSnapshots {
     } catch (IOException unreadable) {
       return false; // In doubt, the log keeps its records.
     }
+  }
+
+  /** Empty if the snapshot is missing, partial or damaged; for a worker. */
+  Optional<List<ActiveProducer>> producersAt(long offset) throws IOException {
+    String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+    return DerivedFiles.read(disk, LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+        .flatMap(file -> Stamp.fromBinary(partition, name, file))
+        .flatMap(content -> ProducerState.decode(content, Long.MAX_VALUE, new ProducerMemory(0)))
+        .map(ProducerState::describe);
   }
 
   /** Whether there is no snapshot at {@code offset} yet. */

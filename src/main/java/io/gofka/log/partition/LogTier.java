@@ -154,9 +154,9 @@ public final class LogTier {
   }
 
   /**
-   * False if the first segment has no complete producer snapshot. A crash in a full truncation, or
-   * a removal by release 0.2.0, may then have left out a transaction that is open at the bucket's
-   * end.
+   * False if the first segment has no complete producer snapshot. A crash in a full truncation, a
+   * removal by release 0.2.0, or the check for {@link OutdatedTransactions} may then have left out
+   * a transaction that is open at the bucket's end.
    */
   public boolean beginsWithCompleteSnapshot() {
     return log.retention().beginsWithCompleteSnapshot();

@@ -44,7 +44,8 @@ public record Removals(long expiredEndOffset, long replacingEndOffset, long give
 
   /**
    * A replica that ends below this offset may miss a tombstone or a marker if it goes on with this
-   * log. A marker that was given up may have been restored before that replica's end.
+   * log. A marker that was given up may have been restored before that replica's end. The same
+   * holds for a producer snapshot, see {@link OutdatedTransactions}.
    */
   public long continuableFrom() {
     return Math.max(expiredEndOffset, givenUpEndOffset);

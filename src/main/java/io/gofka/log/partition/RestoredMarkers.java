@@ -2,10 +2,7 @@ package io.gofka.log.partition;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.disk.Stamp;
 import io.gofka.log.message.DescribeProducers.ActiveProducer;
-import io.gofka.log.producer.ProducerMemory;
-import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.platform.disk.Disk;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -269,18 +266,16 @@ public final class RestoredMarkers {
     return () ->
         new RestoredMarkers(
             aborted.load().values().stream().flatMap(List::stream).toList(),
-            continuesBucket ? producersAt(start, log, disk) : List.of(),
+            continuesBucket ? producersAt(start, log) : List.of(),
             atEnd);
   }
 
   /** A transaction may have all its records in the bucket. */
-  private static List<ActiveProducer> producersAt(long offset, PartitionLog log, Disk disk)
+  private static List<ActiveProducer> producersAt(long offset, PartitionLog log)
       throws IOException {
     String name = LogFiles.name(offset, LogFiles.PRODUCERS);
-    return disk.readStart(LogFiles.in(log.folder(), name), LogFiles.MAX_SIDE_FILE_BYTES)
-        .flatMap(file -> Stamp.fromBinary(log.partition(), name, file))
-        .flatMap(content -> ProducerState.decode(content, Long.MAX_VALUE, new ProducerMemory(0)))
-        .map(ProducerState::describe)
+    return log.snapshots()
+        .producersAt(offset)
         .orElseThrow(() -> new IOException(name + " is missing or damaged"));
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.log.disk.DerivedFiles;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
@@ -24,6 +25,7 @@ public final class TruncationCheck {
   private final long offset;
   private final long logStartOffset;
   private final long snapshotOffset;
+  private final boolean maySnapshotBeOutdated;
   private final long fromOffset;
   private final List<SegmentCheck> checks;
 
@@ -32,6 +34,7 @@ public final class TruncationCheck {
     this.offset = offset;
     this.logStartOffset = log.logStartOffset();
     this.snapshotOffset = log.snapshots().newestUpTo(offset);
+    this.maySnapshotBeOutdated = snapshotOffset < log.compaction().removals().continuableFrom();
     List<Segment> kept =
         offset <= logStartOffset || offset >= log.logEndOffset()
             ? List.of()
@@ -64,7 +67,7 @@ public final class TruncationCheck {
   public void run() throws IOException {
     List<SegmentCheck> earlier =
         checks.stream().filter(check -> check.summary().endOffset() <= fromOffset).toList();
-    if (earlier.isEmpty() || areDerivedFilesIntact(earlier)) {
+    if (earlier.isEmpty() || (areDerivedFilesIntact(earlier) && !readsEarlierTransactions())) {
       requireIntact(checks.subList(earlier.size(), checks.size()));
     } else {
       log.damage().onDamagedDerivedFile();
@@ -86,6 +89,14 @@ public final class TruncationCheck {
         && read(LogFiles.LEADER_EPOCHS, LogFiles.MAX_SIDE_FILE_BYTES)
             .flatMap(file -> Stamp.fromText(log.partition(), LogFiles.LEADER_EPOCHS, file))
             .isPresent();
+  }
+
+  /** See {@link OutdatedTransactions}. */
+  private boolean readsEarlierTransactions() throws IOException {
+    return maySnapshotBeOutdated
+        && log.snapshots().producersAt(snapshotOffset).orElse(List.of()).stream()
+            .mapToLong(ActiveProducer::transactionFirstOffset)
+            .anyMatch(firstOffset -> 0 <= firstOffset && firstOffset < fromOffset);
   }
 
   private Optional<byte[]> read(String name, int maxBytes) throws IOException {

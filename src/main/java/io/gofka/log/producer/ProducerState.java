@@ -412,11 +412,17 @@ public final class ProducerState {
     for (long producerId : transactions.producersBefore(logStartOffset)) {
       ProducerEntry producer = producers.get(producerId);
       if (producer.batches() > 0 && producer.batch(0).lastOffset() < logStartOffset) {
-        transactions.forget(producer.transactionFirstOffset);
-        producer.transactionFirstOffset = ProducerEntry.NO_TRANSACTION;
-        memory.changed(0, -1);
+        forgetTransaction(producerId);
       }
     }
+  }
+
+  /** Ends a transaction without a marker. The producer must have an open transaction. */
+  public void forgetTransaction(long producerId) {
+    ProducerEntry producer = producers.get(producerId);
+    transactions.forget(producer.transactionFirstOffset);
+    producer.transactionFirstOffset = ProducerEntry.NO_TRANSACTION;
+    memory.changed(0, -1);
   }
 
   /** First offset of the oldest transaction that is open or whose marker isn't committed. */

@@ -37,9 +37,8 @@
  *       offsets. A later repair refuses a copy that would leave committed records without a marker.
  *       That check reads the log up to the damage.
  *   <li>Nothing tells which lost offset had which commit marker. So a follower that is out of sync,
- *       and ends before offsets that were given up, copies the whole log again. If the markers of
- *       several producers leave no room to repeat each, a recovery from a producer snapshot between
- *       the lost offsets can miss a marker.
+ *       and ends before offsets that were given up, copies the whole log again. A recovery from a
+ *       producer snapshot before these offsets also reads the records of its open transactions.
  *   <li>If all replicas of a compacted partition are damaged, a tombstone may be damaged on one
  *       replica and expired on the others. {@code gofka scrub --give-up} then offers to take a copy
  *       that doesn't fit, for one segment in each run. No key loses its value, but a deleted key

@@ -30,12 +30,17 @@ import java.util.stream.LongStream;
  * state lists the open transactions. So all other transactional records are committed. They need a
  * new commit marker unless an intact commit marker follows before their producer's next transaction
  * that isn't committed.
+ *
+ * <p>The producer state also has the offsets of the markers above the high watermark. These markers
+ * keep their offsets, because an in-sync follower may end before them, and can't copy the log
+ * again.
  */
 public final class RestoredMarkers {
   // By producer: the last offset of each aborted or open transaction, by its first offset.
   private final Map<Long, NavigableMap<Long, Long>> uncommitted = new HashMap<>();
-  // By offset: the abort markers that weren't seen yet.
-  private final NavigableMap<Long, Marker> aborts = new TreeMap<>();
+  // By offset: the markers whose offsets are known, and that weren't seen yet.
+  private final NavigableMap<Long, Marker> known = new TreeMap<>();
+  private final Map<Long, Long> unreplicatedMarkers;
   // By producer: the last committed records that have no marker yet.
   private final Map<Long, Unended> unended = new TreeMap<>();
   // By producer that the log still knows: its last epoch, and where its last intact batch is.
@@ -65,17 +70,28 @@ public final class RestoredMarkers {
     long startOffset() {
       return records.nextOffset;
     }
+
+    boolean isMetBy(NavigableMap<Long, Marker> markers) {
+      return markers.subMap(startOffset(), endOffset).values().stream()
+          .filter(marker -> marker.type == EndTxnMarker.Type.COMMIT)
+          .anyMatch(marker -> marker.producerId == records.commit.producerId);
+    }
   }
 
   /**
    * @param atStart the producers before the first batch
    * @param atEnd the producers after the last batch
+   * @param unreplicatedMarkers their offsets, by the first offsets of their transactions
    */
   RestoredMarkers(
-      List<AbortedTransaction> aborted, List<ActiveProducer> atStart, List<ActiveProducer> atEnd) {
+      List<AbortedTransaction> aborted,
+      List<ActiveProducer> atStart,
+      List<ActiveProducer> atEnd,
+      Map<Long, Long> unreplicatedMarkers) {
+    this.unreplicatedMarkers = unreplicatedMarkers;
     for (AbortedTransaction each : aborted) {
       addUncommitted(each.producerId(), each.firstOffset(), each.lastOffset());
-      aborts.put(
+      known.put(
           each.lastOffset(),
           new Marker(
               EndTxnMarker.Type.ABORT, each.producerId(), (short) 0, RecordBatch.NO_TIMESTAMP));
@@ -142,12 +158,16 @@ public final class RestoredMarkers {
       before.ifPresent(records -> need(records, offset));
     }
     if (batch.isControl()) {
-      aborts.remove(offset);
+      known.remove(offset);
     } else if (batch.isTransactional()) {
+      if (unreplicatedMarkers.containsKey(offset)) { // An abort marker is known already.
+        known.putIfAbsent(
+            unreplicatedMarkers.get(offset), Marker.after(batch, EndTxnMarker.Type.COMMIT));
+      }
       uncommittedEnd(batch.producerId(), offset)
           .ifPresentOrElse(
               markerOffset ->
-                  aborts.replace(markerOffset, Marker.after(batch, EndTxnMarker.Type.ABORT)),
+                  known.replace(markerOffset, Marker.after(batch, EndTxnMarker.Type.ABORT)),
               () ->
                   unended.put(
                       batch.producerId(),
@@ -208,8 +228,8 @@ public final class RestoredMarkers {
    */
   public Optional<NavigableMap<Long, Marker>> place(List<OffsetRange> lost, long logStartOffset) {
     NavigableMap<Long, Marker> placed = new TreeMap<>();
-    lost.forEach(range -> placed.putAll(aborts.subMap(range.startOffset(), range.endOffset())));
-    needs.removeIf(need -> need.startOffset() <= logStartOffset);
+    lost.forEach(range -> placed.putAll(known.subMap(range.startOffset(), range.endOffset())));
+    needs.removeIf(need -> need.startOffset() <= logStartOffset || need.isMetBy(placed));
     needs.sort(Comparator.comparingLong(Need::endOffset));
     for (Need need : needs) {
       OptionalLong free = offsetsFor(need, lost).filter(it -> !placed.containsKey(it)).findFirst();
@@ -261,13 +281,15 @@ public final class RestoredMarkers {
   static Callable<RestoredMarkers> load(PartitionLog log, Disk disk) {
     var aborted = new AbortedLoad(disk, log, log.segments());
     List<ActiveProducer> atEnd = log.producers().describe();
+    Map<Long, Long> unreplicatedMarkers = log.producers().unreplicatedMarkers();
     long start = log.segments().get(0).baseOffset();
     boolean continuesBucket = log.tier().visibleStartOffset() < start;
     return () ->
         new RestoredMarkers(
             aborted.load().values().stream().flatMap(List::stream).toList(),
             continuesBucket ? producersAt(start, log) : List.of(),
-            atEnd);
+            atEnd,
+            unreplicatedMarkers);
   }
 
   /** A transaction may have all its records in the bucket. */

@@ -430,6 +430,13 @@ public final class ProducerState {
     return transactions.firstOffset();
   }
 
+  /** The offsets of the markers that aren't committed, by their transactions' first offsets. */
+  public Map<Long, Long> unreplicatedMarkers() {
+    Map<Long, Long> markers = new HashMap<>();
+    transactions.awaitingCommit().forEach(it -> markers.put(it.firstOffset(), it.lastOffset()));
+    return markers;
+  }
+
   /** The open transactions with the lowest first offsets, in that order. */
   public List<Open> oldestOpen(TopicPartition partition, long highWatermark, int most) {
     return transactions.producersOfOldest(most).stream()

@@ -280,6 +280,30 @@ class RepairAfterGiveUpTest {
     shards.cluster.assertEqualLogs(shards.id);
   }
 
+  /** The follower could be elected, so it can't copy the log again. */
+  @Test
+  void inSyncFollowerGetsACommitMarkerThatWasLostAboveTheHighWatermark() throws IOException {
+    stop();
+    shards = new RottingShards(2, Map.of("internal.segment.bytes", "10000000"));
+    shards.putInTransaction(7, "committed");
+    shards.append(9);
+    shards.isolate(2);
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(1);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    giveUpOnlyOnTheLeader();
+
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(List.of(marker), markers(1));
+    assertEquals(shards.log(1).logEndOffset(), shards.log(2).logEndOffset());
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+  }
+
   /** All markers have the same size, so the index doesn't tell them apart. */
   @Test
   void restoredMarkerDoesNotPassForTheMarkerOfAnotherProducer() throws IOException {

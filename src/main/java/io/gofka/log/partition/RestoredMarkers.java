@@ -218,10 +218,6 @@ public final class RestoredMarkers {
    * Gives each missing marker a lost offset, after {@link #takeReplaced}. The marker that is needed
    * soonest chooses first, so all markers find room if they had room before the damage.
    *
-   * <p>A commit marker takes the first possible offset, so it is written no later than the lost
-   * marker is removed. It is repeated at the last possible offset that stays free, because a
-   * producer snapshot between the first offset and the lost marker has the transaction as open.
-   *
    * @param lost ascending
    * @param logStartOffset earlier records need no marker
    * @return the markers by offset; empty if they don't fit
@@ -239,25 +235,8 @@ public final class RestoredMarkers {
         return Optional.empty();
       }
     }
-    for (Need need : needs) {
-      lastFreeOffset(need, lost, placed).ifPresent(it -> placed.put(it, need.records.commit));
-    }
     placed.replaceAll(this::withLastEpoch);
     return Optional.of(placed);
-  }
-
-  private static OptionalLong lastFreeOffset(
-      Need need, List<OffsetRange> lost, Map<Long, Marker> placed) {
-    for (int i = lost.size() - 1; i >= 0; i--) {
-      long start = Math.max(need.startOffset(), lost.get(i).startOffset());
-      long end = Math.min(need.endOffset, lost.get(i).endOffset());
-      for (long offset = end - 1; offset >= start; offset--) {
-        if (!placed.containsKey(offset)) {
-          return OptionalLong.of(offset);
-        }
-      }
-    }
-    return OptionalLong.empty();
   }
 
   /** A producer's last batch tells a new replica which epochs are fenced. */

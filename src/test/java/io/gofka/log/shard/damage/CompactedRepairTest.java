@@ -495,7 +495,7 @@ class CompactedRepairTest {
 
     assertSameTable();
     assertTrue(KeyValues.of(shards.batches(2)).values().containsKey("committed"));
-    assertFalse(KeyValues.of(shards.batches(2)).values().containsKey("lost"));
+    assertFalse(hasRecordAt(2, lost));
   }
 
   private void configure(String policy, int minLagMs) {

@@ -367,6 +367,42 @@ class GiveUpTest {
     tiered.cluster.stop();
   }
 
+  /** The log has no other snapshot, and the restored marker is only in the bucket. */
+  @Test
+  void tieredLogThatBeginsBetweenLostOffsetsRecoversItsProducerWithoutTheTransaction()
+      throws IOException {
+    var tiered = new TieredShards();
+    tiered.cluster.configure(
+        TieredShards.TOPIC, Map.of("remote.storage.enable", "true", "local.retention.bytes", "1"));
+    tiered.raiseStart(0);
+    tiered.produceInTransaction(7, 0);
+    tiered.log(1).rollEarly(ManualShardHost.NOW);
+    tiered.appendPlain(1);
+    tiered.log(1).rollEarly(ManualShardHost.NOW);
+    tiered.end(7, EndTxnMarker.Type.COMMIT);
+    tiered.cluster.advance(20_000);
+    var broker = tiered.cluster.broker(1);
+    broker.disk().flip(tiered.log(1).segments().get(1).path(), IN_RECORDS, 0);
+    broker.disk().flip(tiered.log(1).segments().get(2).path(), IN_RECORDS, 0);
+    broker.shard().damage().scrub(new ScrubLogs(Optional.empty()));
+    tiered.connect();
+    broker
+        .shard()
+        .damage()
+        .giveUp(new GiveUpRecords(tiered.id, List.of(new OffsetRange(1, 3))), lost -> {});
+    tiered.cluster.advance(5_000);
+    tiered.cluster.cut(1, 2);
+    tiered.upload(2);
+    tiered.cluster.advance(20_000);
+    assertEquals(List.of(2L, 3L), tiered.local(1));
+
+    broker.disk().delete(LogFiles.producers(tiered.log(1).folder(), 3));
+    broker.kill();
+
+    assertEquals(-1, tiered.log(1).producers().describe(7).orElseThrow().transactionFirstOffset());
+    tiered.cluster.stop();
+  }
+
   /** Broker 3 is new, so it learns the outcomes only from the markers. */
   @Test
   void everyRemainingRecordKeepsTheOutcomeOfItsTransaction() throws IOException {

@@ -155,15 +155,15 @@ class RepairAfterGiveUpTest {
   }
 
   /**
-   * The leader restores the commit marker of offset 20 at the offsets 1 and 22. Before the follower
-   * has repaired its log, its disk reads all three offsets again.
+   * The leader restores the commit marker of offset 20 at offset 1. Before the follower has
+   * repaired its log, its disk reads both offsets again.
    */
   private void moveMarkerOnlyOnTheLeader() {
     shards.putInTransaction(7, "committed");
     shards.append(19);
     shards.end(7, EndTxnMarker.Type.COMMIT);
     shards.append(3);
-    damageBoth(1, 20, 22);
+    damageBoth(1, 20);
     giveUpOnlyOnTheLeader();
     shards.broker(2).disk().removeRot();
   }
@@ -197,14 +197,13 @@ class RepairAfterGiveUpTest {
     moveMarkerOnlyOnTheLeader();
     shards.broker(1).restart();
     shards.flip(1, 1, IN_RECORDS);
-    shards.flip(1, 22, IN_RECORDS);
     shards.scrub(1);
 
     shards.connect();
     shards.cluster.advance(10_000);
 
-    assertEquals(List.of(1L, 22L), markers(1));
-    assertEquals(List.of("1-2", "22-23"), shards.damage(1));
+    assertEquals(List.of(1L), markers(1));
+    assertEquals(List.of("1-2"), shards.damage(1));
   }
 
   @Test
@@ -221,7 +220,7 @@ class RepairAfterGiveUpTest {
     }
     shards.cluster.lead("t", 1, 2, 1); // As the controller does for an offline replica.
     shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
-    assertEquals(List.of(1L, 22L), markers(2), "the log is copied again");
+    assertEquals(List.of(1L), markers(2), "the log is copied again");
   }
 
   /** The follower has offset 1 already, and waits at the lost marker. */

@@ -248,6 +248,47 @@ class RepairAfterGiveUpTest {
     assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
   }
 
+  /** The second run finds the restored marker at offset 1, and leaves only a gap. */
+  @Test
+  void laggingFollowerGetsTheCommitMarkerOfAnInterruptedGiveUp() throws IOException {
+    stop();
+    shards = new RottingShards(2, Map.of("min.insync.replicas", "1"));
+    shards.putInTransaction(7, "committed");
+    shards.append(9);
+    leaveFollowerBehind();
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(1);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    giveUpOnlyInTheFirstSegment();
+    assertEquals(List.of("20-21"), shards.damage(1));
+    assertEquals(marker, shards.log(2).logEndOffset());
+
+    giveUpOnlyOnTheLeader();
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+    assertEquals(List.of(1L), markers(2));
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  /** The leader restarts before it repairs the second of two damaged segments. */
+  private void giveUpOnlyInTheFirstSegment() throws IOException {
+    shards.scrub(1);
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    for (int ms = 0; ms < 5_000 && shards.damage(1).size() > 1; ms++) {
+      shards.cluster.advance(1);
+    }
+    shards.isolate(2);
+    shards.broker(1).restart();
+    shards.cluster.lead("t", 1, 3, 1);
+    shards.connect();
+    shards.cluster.advance(5_000);
+  }
+
   private List<Long> producersOfMarkers(int broker) throws IOException {
     return shards.batches(broker).stream()
         .filter(RecordBatch::isControl)

@@ -109,6 +109,7 @@ public final class LogCompaction {
       Runnable beforeStoring) {
     long offset = log.logEndOffset();
     long missingEnd = 0;
+    long restoredEnd = 0;
     for (RecordBatch batch : batches) {
       if (batch.recordsCount() < batch.nextOffset() - batch.baseOffset()) {
         missingEnd = batch.nextOffset();
@@ -116,14 +117,17 @@ public final class LogCompaction {
         missingEnd = batch.baseOffset();
       }
       offset = batch.nextOffset();
+      if (RestoredMarkers.isRestoredCommit(batch)) {
+        restoredEnd = offset; // Such markers may fill all given-up offsets, and leave no gap.
+      }
     }
-    if (missingEnd == 0) {
+    if (missingEnd == 0 && restoredEnd == 0) {
       return false;
     }
-    long committed = Math.max(missingEnd, leaderHighWatermark);
+    long committed = missingEnd == 0 ? 0 : Math.max(missingEnd, leaderHighWatermark);
     Removals removals =
         areGivenUp ? new Removals(0, 0, missingEnd) : new Removals(committed, committed);
-    CleanerCheckpoint next = covering(offset, removals);
+    CleanerCheckpoint next = covering(offset, removals.and(new Removals(0, 0, restoredEnd)));
     if (next.equals(checkpoint)) {
       return false;
     }

@@ -36,6 +36,10 @@ import java.util.stream.LongStream;
  * again.
  */
 public final class RestoredMarkers {
+  /** No coordinator has this epoch, so a replica that copies such a marker recognises it. */
+  private static final EndTxnMarker RESTORED_COMMIT =
+      new EndTxnMarker(EndTxnMarker.Type.COMMIT, -1);
+
   // By producer: the last offset of each aborted or open transaction, by its first offset.
   private final Map<Long, NavigableMap<Long, Long>> uncommitted = new HashMap<>();
   // By offset: the markers whose offsets are known, and that weren't seen yet.
@@ -53,6 +57,11 @@ public final class RestoredMarkers {
       EndTxnMarker.Type type, long producerId, short producerEpoch, long timestampMs) {
     private static Marker after(RecordBatch batch, EndTxnMarker.Type type) {
       return new Marker(type, batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
+    }
+
+    /** The control record of the batch. */
+    public EndTxnMarker content() {
+      return type == EndTxnMarker.Type.COMMIT ? RESTORED_COMMIT : new EndTxnMarker(type, 0);
     }
   }
 
@@ -112,6 +121,11 @@ public final class RestoredMarkers {
         unended.put(each.producerId(), new Unended(commit, firstOffset, firstOffset + 1, false));
       }
     }
+  }
+
+  /** Whether the batch is a commit marker in the place of an offset that was given up. */
+  static boolean isRestoredCommit(RecordBatch batch) {
+    return batch.isControl() && EndTxnMarker.in(batch).equals(Optional.of(RESTORED_COMMIT));
   }
 
   private static List<ActiveProducer> inTransaction(List<ActiveProducer> producers) {

@@ -7,7 +7,6 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.RestoredMarkers.Marker;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.table.ShardPartition;
-import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -88,7 +87,8 @@ record GivenUp(
   }
 
   private static ByteBuf batchOf(Marker marker) {
-    return new EndTxnMarker(marker.type(), 0)
+    return marker
+        .content()
         .batch(
             UnpooledByteBufAllocator.DEFAULT,
             marker.producerId(),

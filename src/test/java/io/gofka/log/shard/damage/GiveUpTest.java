@@ -363,7 +363,7 @@ class GiveUpTest {
 
     var restored = new RecordBatch(Unpooled.wrappedBuffer(broker.bytes(tiered.id)), 0);
     assertEquals(
-        Optional.of(new EndTxnMarker(EndTxnMarker.Type.COMMIT, 0)), EndTxnMarker.in(restored));
+        Optional.of(new EndTxnMarker(EndTxnMarker.Type.COMMIT, -1)), EndTxnMarker.in(restored));
     tiered.cluster.stop();
   }
 

@@ -320,6 +320,40 @@ class RepairAfterGiveUpTest {
     shards.cluster.assertEqualLogs(shards.id);
   }
 
+  /** The markers fill all lost offsets, so the next leader has copied no gap. */
+  @Test
+  void laggingFollowerGetsExchangedMarkersFromALeaderThatHasCopiedThem() throws IOException {
+    stop();
+    shards =
+        new RottingShards(
+            3, Map.of("min.insync.replicas", "1", "internal.segment.bytes", "10000000"));
+    shards.putInTransaction(7, "long");
+    shards.putInTransaction(8, "short");
+    shards.end(8, EndTxnMarker.Type.COMMIT);
+    shards.append(7);
+    shards.isolate(3);
+    leaveFollowerBehind();
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(2);
+    shards.flip(3, 2, IN_RECORDS);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    shards.scrub(1);
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.isolate(3);
+    shards.cluster.advance(15_000);
+    assertEquals(List.of(7L, 8L), producersOfMarkers(2));
+
+    shards.cluster.lead("t", 2, 3, 2, 1);
+    shards.connect();
+    shards.cluster.advance(10_000);
+
+    assertEquals(0, shards.log(3).producers().openTransactions(), "open transactions");
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
   /** The follower could be elected, so it can't copy the log again. */
   @Test
   void inSyncFollowerGetsACommitMarkerThatWasLostAboveTheHighWatermark() throws IOException {

@@ -61,28 +61,26 @@ final class AdminLoad implements AutoCloseable {
     }
   }
 
+  /** Ends at the first failed step: a later step would wait in vain for its effect. */
   private void doRound(Admin admin) {
     String topic = prefix + "-" + rounds.get();
-    step("create " + topic, () -> create(admin, topic));
-    step("alter " + topic, () -> alter(admin, topic));
-    step("describe " + topic, () -> describe(admin, topic));
-    step("list groups", () -> KafkaClients.get(admin.listGroups().all()));
-    step("delete " + topic, () -> KafkaClients.get(admin.deleteTopics(Set.of(topic)).all()));
-    rounds.incrementAndGet();
-  }
-
-  private interface Step {
-    void run() throws Exception;
-  }
-
-  private void step(String name, Step step) {
+    String step = "create " + topic;
     try {
-      step.run();
-    } catch (Exception failure) {
+      create(admin, topic);
+      step = "alter " + topic;
+      alter(admin, topic);
+      step = "describe " + topic;
+      describe(admin, topic);
+      step = "list groups";
+      KafkaClients.get(admin.listGroups().all());
+      step = "delete " + topic;
+      KafkaClients.get(admin.deleteTopics(Set.of(topic)).all());
+    } catch (Exception | AssertionError failure) {
       synchronized (errors) {
-        errors.add(name + ": " + failure);
+        errors.add(step + ": " + failure);
       }
     }
+    rounds.incrementAndGet();
   }
 
   private static void create(Admin admin, String topic) throws Exception {

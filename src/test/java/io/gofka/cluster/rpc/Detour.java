@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.gofka.common.HostPort;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -22,10 +23,16 @@ import java.util.function.Supplier;
 public final class Detour {
   private record Hold(String text, Supplier<Future<?>> end) {}
 
+  /** The header of HTTP/2's GOAWAY frame without debug data. */
+  private static final String GO_AWAY =
+      new String(new byte[] {0, 0, 8, 7, 0, 0, 0, 0, 0}, ISO_8859_1);
+
   private final NetServer server;
   private final NetClient client;
   private final Supplier<HostPort> target;
   private final Set<NetSocket> open = ConcurrentHashMap.newKeySet();
+  private final Set<NetSocket> clients = ConcurrentHashMap.newKeySet();
+  private volatile Optional<Promise<Void>> goAway = Optional.empty();
   private volatile boolean vanishing;
   private volatile boolean full;
   private volatile Optional<Hold> hold = Optional.empty();
@@ -55,6 +62,7 @@ public final class Detour {
         .onFailure(refused -> in.close())
         .onSuccess(
             out -> {
+              clients.add(in);
               pass(in, out, hold);
               pass(out, in, Optional.empty());
               in.resume();
@@ -66,6 +74,7 @@ public final class Detour {
     from.closeHandler(
         closed -> {
           open.remove(from);
+          clients.remove(from);
           to.close();
         });
     from.exceptionHandler(broken -> {});
@@ -93,6 +102,25 @@ public final class Detour {
         from.pause();
       }
     }
+    if (goAway.isPresent() && bytes.toString(ISO_8859_1).contains(GO_AWAY)) {
+      goAway.orElseThrow().tryComplete();
+    }
+  }
+
+  /** Completes when the next GOAWAY has passed, on a connection without TLS. */
+  Future<Void> nextGoAway() {
+    Promise<Void> passed = Promise.promise();
+    goAway = Optional.of(passed);
+    return passed.future();
+  }
+
+  /** What clients send on the open connections waits for {@link #resumeClients}. */
+  void pauseClients() {
+    clients.forEach(NetSocket::pause);
+  }
+
+  void resumeClients() {
+    clients.forEach(NetSocket::resume);
   }
 
   /**

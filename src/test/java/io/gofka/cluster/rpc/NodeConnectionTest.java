@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is known of a request when its connection breaks. */
+/** What is known of a request when its connection breaks, or the other node stops. */
 @InCi
 class NodeConnectionTest {
   private static final RpcSettings SETTINGS = TalkingNode.SETTINGS;
@@ -113,6 +113,51 @@ class NodeConnectionTest {
     ApiException unknown = assertInstanceOf(ApiException.class, failure(reply));
     assertEquals(ErrorCode.REQUEST_TIMED_OUT, unknown.errorCode());
     kept.complete(new CommandResult<>(new CreateTopicsResponse(), 1));
+  }
+
+  @Test
+  void stoppingNodeAnswersAcceptedCommandsAndIsSentNoMore() throws Exception {
+    Future<CommandReply> first = broker.later(this::command);
+    Promise<CommandResult<?>> firstResult = TalkingNode.next(arrived);
+    Future<CommandReply> second = broker.later(this::command);
+    Promise<CommandResult<?>> secondResult = TalkingNode.next(arrived);
+
+    Future<Void> stopped = beginStopOfController();
+
+    execute(firstResult, 1);
+    assertEquals(1, TalkingNode.await(first).getMetadataOffset());
+    assertInstanceOf(NodeConnection.NotSent.class, failure(broker.later(this::command)));
+    execute(secondResult, 2);
+    assertEquals(2, TalkingNode.await(second).getMetadataOffset());
+    TalkingNode.await(stopped);
+    assertEquals(0, arrived.size());
+  }
+
+  @Test
+  void stoppingNodeRefusesACommandThatWasOnItsWay() {
+    controller.call(() -> controller.bus.withdraw(CommandAddresses.CONTROLLER_COMMAND));
+    detour.pauseClients();
+    Future<CommandReply> reply = broker.call(() -> Future.succeededFuture(command()));
+
+    Future<Void> stopped = beginStopOfController();
+    detour.resumeClients();
+
+    int errorCode = TalkingNode.await(reply).getRefusal().getErrorCode();
+    assertEquals(ErrorCode.NOT_CONTROLLER, ErrorCode.of((short) errorCode));
+    TalkingNode.await(stopped);
+  }
+
+  /** Returns when the controller's node has announced its stop on the connection. */
+  private Future<Void> beginStopOfController() {
+    Future<Void> goAway = detour.nextGoAway();
+    Future<Void> stopped = controller.stop();
+    TalkingNode.await(goAway);
+    return stopped;
+  }
+
+  private void execute(Promise<CommandResult<?>> result, long metadataOffset) {
+    CommandResult<?> done = new CommandResult<>(new CreateTopicsResponse(), metadataOffset);
+    controller.controlLoop.runOnContext(v -> result.complete(done));
   }
 
   @Test

@@ -315,6 +315,11 @@ public final class TalkingNode implements AutoCloseable {
     }
   }
 
+  /** Begins a clean stop of its gRPC server and clients. The bus stays until {@link #close}. */
+  Future<Void> stop() {
+    return vertx.undeploy(controlLoop.deploymentID());
+  }
+
   @Override
   public void close() {
     await(vertx.close());

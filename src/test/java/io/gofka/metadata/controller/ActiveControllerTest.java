@@ -16,6 +16,7 @@ import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.ProbeNode.Outcome;
@@ -86,6 +87,8 @@ class ActiveControllerTest {
   private final Bus bus = new Bus(vertx);
   private final TestLoop client = new TestLoop(vertx);
   private final MemoryReplicatedLog log = new MemoryReplicatedLog(vertx, "n1");
+  private final ControllerVerticle controller =
+      new ControllerVerticle(bus, log, BrokerConfig.DEFAULTS, SETTINGS);
   private volatile ProbeNode.Result probed = new ProbeNode.Result(Outcome.SILENT, Optional.empty());
   private final BlockingQueue<Promise<ProbeNode.Result>> lateProbes = new LinkedBlockingQueue<>();
   private volatile boolean probesAreLate;
@@ -94,7 +97,7 @@ class ActiveControllerTest {
   void start() throws Exception {
     await(vertx.deployVerticle(new MetadataVerticle(bus)));
     await(vertx.deployVerticle(new ForwardingVerticle(bus)));
-    await(vertx.deployVerticle(new ControllerVerticle(bus, log, BrokerConfig.DEFAULTS, SETTINGS)));
+    await(vertx.deployVerticle(controller));
     client.run(() -> bus.serve(CommandAddresses.PROBE_NODE, asked -> probe()));
   }
 
@@ -326,6 +329,62 @@ class ActiveControllerTest {
     ApiException refused = assertThrows(ApiException.class, () -> register(broker(1, 2)));
     assertTrue(log.proposed() > before);
     assertEquals(ErrorCode.REQUEST_TIMED_OUT, refused.errorCode());
+  }
+
+  @Test
+  void stopLetsACommandProposeItsRemainingSteps() throws Exception {
+    log.lead("n1");
+    Registration former = register(broker(1, 1));
+    log.lead("n1"); // In a new term, the fenced process is replaced without a probe.
+    Promise<CommandResult<?>> answered = Promise.promise();
+
+    log.atOnce(
+        () -> {
+          registerOnce(broker(1, 2)).onComplete(answered);
+          controller.stop();
+        });
+
+    Registration next = (Registration) await(answered.future()).reply();
+    assertTrue(next.brokerEpoch() > former.brokerEpoch());
+  }
+
+  @Test
+  void stopRefusesARegistrationThatWaitsForAFencing() throws Exception {
+    log.lead("n1");
+    active(1);
+    active(2);
+    createTopic(1, 2);
+    probesAreLate = true;
+    log.lead("n1"); // In a new term, both brokers are suspected until their probes are answered.
+    nextLateProbe();
+    nextLateProbe();
+    Promise<CommandResult<?>> answered = Promise.promise();
+    log.atOnce(() -> registerOnce(broker(1, 2)).onComplete(answered));
+    Promise<ProbeNode.Result> ofFormer = nextLateProbe();
+    var dead = new ProbeNode.Result(Outcome.REFUSED, Optional.empty());
+    client.run(() -> Future.succeededFuture(ofFormer.tryComplete(dead)));
+    quorum(); // The controller has the result of the probe before this answer.
+    assertFalse(answered.future().isComplete());
+
+    Promise<Void> stopped = Promise.promise();
+    log.atOnce(() -> controller.stop().<Void>mapEmpty().onComplete(stopped));
+    await(stopped.future());
+
+    assertTrue(answered.future().isComplete(), "the registration is answered");
+    ApiException refused = assertThrows(ApiException.class, () -> await(answered.future()));
+    assertEquals(ErrorCode.NOT_CONTROLLER, refused.errorCode());
+  }
+
+  /** Asks on the present loop, and doesn't try again. */
+  private Future<CommandResult<?>> registerOnce(RegisterBroker broker) {
+    return bus.request(
+        CommandAddresses.CONTROLLER_COMMAND,
+        new CommandRequest<>(Commands.REGISTER_BROKER, broker, Principal.ANONYMOUS, Hang.NEVER_MS));
+  }
+
+  private Promise<ProbeNode.Result> nextLateProbe() {
+    Await.until("a broker is probed", () -> !lateProbes.isEmpty());
+    return lateProbes.remove();
   }
 
   @Test

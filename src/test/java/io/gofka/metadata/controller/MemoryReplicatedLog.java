@@ -289,6 +289,7 @@ final class MemoryReplicatedLog implements ReplicatedLog {
 
   @Override
   public CompletionStage<Void> close() {
+    leading = false;
     return CompletableFuture.completedFuture(null);
   }
 }

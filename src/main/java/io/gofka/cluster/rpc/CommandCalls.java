@@ -138,7 +138,10 @@ final class CommandCalls {
 
   /** A command has come from another node. */
   void onCommand(GrpcServerRequest<ForwardedCommand, CommandReply> stream) {
-    IncomingCall<ForwardedCommand, CommandReply> call = new IncomingCall<>(server, stream);
+    Promise<Void> over = Promise.promise();
+    IncomingCall<ForwardedCommand, CommandReply> call =
+        new IncomingCall<>(server, stream, () -> over.complete());
+    server.delayClose(stream, over.future().compose(ended -> call.written()));
     stream.handler(
         form ->
             Future.succeededFuture(form)

@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import io.vertx.core.Future;
 import io.vertx.grpc.server.GrpcServerRequest;
 
 /**
@@ -13,6 +14,7 @@ public final class IncomingCall<Q, R> {
   private final GrpcServerRequest<Q, R> stream;
   private final Runnable onOver;
   private final Runnable onClosed = this::over;
+  private Future<Void> written = Future.succeededFuture();
   private boolean over;
 
   /**
@@ -49,7 +51,7 @@ public final class IncomingCall<Q, R> {
 
   /** Sends the last message. */
   public void end(R message) {
-    last(() -> stream.response().end(message));
+    last(() -> written = stream.response().end(message));
   }
 
   public void end() {
@@ -58,6 +60,11 @@ public final class IncomingCall<Q, R> {
 
   public void fail(Throwable cause) {
     last(() -> stream.response().fail(cause));
+  }
+
+  /** Completes when the socket has taken the last message; at once if no such message was sent. */
+  Future<Void> written() {
+    return written;
   }
 
   private void last(Runnable sending) {

@@ -89,6 +89,9 @@ public final class Limits {
   /** Time between two HTTP/2 pings on a connection. */
   static final int PING_INTERVAL_MS = 1_000;
 
+  /** How long a stopping node waits until other nodes have the replies to their commands. */
+  static final int DRAIN_TIMEOUT_MS = 2_000;
+
   /** The longest pause between two attempts to connect to a node. */
   static final int MAX_BACKOFF_MS = 2_000;
 

@@ -74,6 +74,7 @@ public final class NodeConnection {
   private final Set<Promise<?>> unanswered = new LinkedHashSet<>();
   private long pingTimer = -1;
   private Optional<StreamSocket> handedOver = Optional.empty();
+  private boolean isRemoteClosing;
   private NodeStatus remote;
   private Leaders.Known leader = Leaders.Known.NOBODY;
   private int version;
@@ -91,6 +92,7 @@ public final class NodeConnection {
         GrpcInternals.client(
             vertx, new GrpcClientOptions().setMaxMessageSize(Limits.MAX_MESSAGE_BYTES), http);
     http.exceptionHandler(broken -> LOG.debug("The connection to {} broke", address, broken));
+    http.goAwayHandler(goAway -> isRemoteClosing = true);
     http.closeHandler(v -> end());
   }
 
@@ -343,6 +345,10 @@ public final class NodeConnection {
 
   private <Q extends MessageLite, R extends MessageLite> Future<R> call(
       Method<Q, R> method, Q request, long timeoutMs, Map<String, String> headers) {
+    if (isRemoteClosing) {
+      // The other node waits only for the calls that began before its GOAWAY arrived.
+      return Future.failedFuture(new NotSent(address, "the node is closing the connection"));
+    }
     Promise<R> answer = Promise.promise();
     stream(method)
         .onComplete(
@@ -475,6 +481,10 @@ public final class NodeConnection {
 
     NotSent(HostPort address, Throwable cause) {
       super(address + ": " + ConnectionFailure.reason(cause), cause, false, false);
+    }
+
+    NotSent(HostPort address, String reason) {
+      super(address + ": " + reason, null, false, false);
     }
   }
 }

@@ -20,7 +20,9 @@ import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
@@ -33,6 +35,7 @@ import io.vertx.grpc.server.GrpcProtocol;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,12 +60,17 @@ public final class NodeServer {
 
   private static final String IDENTITY = "identity";
 
+  /** HTTP/2's code for a GOAWAY without a fault. */
+  private static final long NO_ERROR = 0;
+
   /** The other end of a connection; its status is empty before the greeting. */
   private static final class ConnectedNode {
     private long greetingTimer = -1;
     private final Set<Runnable> closers = new LinkedHashSet<>();
+    private final Set<Future<Void>> unwrittenReplies = new LinkedHashSet<>();
     private Optional<NodeStatus> status = Optional.empty();
     private int version;
+    private boolean isHandedOver;
     private final SecretCheck secret;
     private final Optional<Handover> handover;
 
@@ -84,6 +92,7 @@ public final class NodeServer {
   private final Map<HttpConnection, ConnectedNode> connected = new HashMap<>();
   private final Map<String, BiConsumer<StreamSocket, NodeStatus>> byHand = new HashMap<>();
   private HttpServer http;
+  private boolean isClosing;
 
   /**
    * @param signsOfLife gets each node that has connected, and who is the active controller as far
@@ -174,8 +183,57 @@ public final class NodeServer {
     return http.actualPort();
   }
 
-  Future<Void> close() {
-    return http == null ? Future.succeededFuture() : http.close();
+  /**
+   * Closes the port and all connections, once the other nodes have the replies to their commands. A
+   * command without a reply has an unknown outcome, so its sender could not repeat it.
+   *
+   * @param drainTimeoutMs how long to wait for that
+   */
+  Future<Void> close(long drainTimeoutMs) {
+    if (http == null) {
+      return Future.succeededFuture();
+    }
+    isClosing = true;
+    List<Future<Void>> drained = new ArrayList<>();
+    for (Map.Entry<HttpConnection, ConnectedNode> entry : Map.copyOf(connected).entrySet()) {
+      ConnectedNode node = entry.getValue();
+      if (node.status.isPresent() && !node.isHandedOver) {
+        drained.add(drain(entry.getKey(), node));
+      }
+    }
+    Promise<Void> due = Promise.promise();
+    long timer = vertx.setTimer(drainTimeoutMs, late -> due.tryComplete());
+    due.future().onComplete(done -> vertx.cancelTimer(timer));
+    Future.join(drained).onComplete(all -> due.tryComplete());
+    return due.future().compose(done -> http.close());
+  }
+
+  /**
+   * The GOAWAY tells the other node to begin no more calls. It names the highest stream id, so that
+   * calls on their way are still served (RFC 9113, section 6.8). The answer to the first ping
+   * arrives behind those calls. The answer to the second ping proves that the replies were read:
+   * the reset of a closed socket can discard unread replies.
+   */
+  private static Future<Void> drain(HttpConnection connection, ConnectedNode node) {
+    Promise<Void> drained = Promise.promise();
+    node.closers.add(() -> drained.tryComplete()); // A ping doesn't fail when its connection ends.
+    Buffer ping = Buffer.buffer("stopping"); // A ping has eight bytes.
+    connection.goAway(NO_ERROR, Integer.MAX_VALUE);
+    connection
+        .ping(ping)
+        .compose(arrived -> Future.join(List.copyOf(node.unwrittenReplies)))
+        .transform(written -> connection.ping(ping))
+        .onComplete(read -> drained.tryComplete());
+    return drained.future();
+  }
+
+  /** Makes {@link #close} wait until the reply to a call is written, or never will be. */
+  void delayClose(GrpcServerRequest<?, ?> stream, Future<Void> written) {
+    ConnectedNode node = connected.get(stream.connection());
+    if (node != null) {
+      node.unwrittenReplies.add(written);
+      written.onComplete(done -> node.unwrittenReplies.remove(written));
+    }
   }
 
   /** The node that sent a request. Known, because requests before the greeting are refused. */
@@ -302,6 +360,11 @@ public final class NodeServer {
   private void handOver(
       HttpServerRequest request, ConnectedNode node, BiConsumer<StreamSocket, NodeStatus> handler) {
     HttpConnection connection = request.connection();
+    if (isClosing) {
+      connection.close(); // After a handover, the answers to pings would not arrive here.
+      return;
+    }
+    node.isHandedOver = true;
     Context context = vertx.getOrCreateContext();
     node.greetingTimer = vertx.setTimer(settings.handshakeTimeoutMs(), late -> connection.close());
     request.exceptionHandler(broken -> connection.close());
@@ -378,6 +441,10 @@ public final class NodeServer {
               .reply(greeting, String.valueOf(connection.remoteAddress()))
               .onComplete(
                   reply -> {
+                    if (isClosing) {
+                      connection.close(); // The stop would not wait for its commands.
+                      return;
+                    }
                     if (!reply.hasRefusal()) {
                       welcome(connection, other, greeting);
                       if (!forDashboard && connected.containsKey(connection)) {

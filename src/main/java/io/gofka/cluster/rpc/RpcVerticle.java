@@ -56,6 +56,7 @@ public final class RpcVerticle extends BusVerticle {
   private HeartbeatStream heartbeats;
   private Optional<MetadataSubscription> subscription = Optional.empty();
   private Optional<VisualizerLink> visualizer = Optional.empty();
+  private long drainTimeoutMs = Limits.DRAIN_TIMEOUT_MS;
 
   /**
    * @param shards the log shards of this broker; empty when the node isn't a broker
@@ -171,7 +172,13 @@ public final class RpcVerticle extends BusVerticle {
     visualizer.ifPresent(VisualizerLink::close);
     heartbeats.close();
     links.close();
-    return Future.join(super.stop(), server.close()).transform(done -> dialer.close());
+    return Future.join(super.stop(), server.close(drainTimeoutMs))
+        .transform(done -> dialer.close());
+  }
+
+  /** For tests: replaces {@link Limits#DRAIN_TIMEOUT_MS}. Call it before the stop. */
+  void drainWithin(long timeoutMs) {
+    drainTimeoutMs = timeoutMs;
   }
 
   /** The listening port; known after the start. */

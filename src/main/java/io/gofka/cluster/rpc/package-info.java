@@ -20,6 +20,10 @@
  * step, and keeps that connection for the next caller. So a slow node is reached, and a dead host
  * delays a caller by only 2 seconds. Six seconds of silence close any connection.
  *
+ * <p>A stopping node sends GOAWAY, and other nodes then begin no more calls on that connection. The
+ * node closes its connections when the other nodes have the replies to their commands, or after 2
+ * seconds ({@link io.gofka.cluster.rpc.NodeServer#close}).
+ *
  * <p><b>Asking another broker.</b> A feature names a broker and one of its own bus addresses in
  * {@link io.gofka.platform.bus.BrokerBus#request}. {@link io.gofka.cluster.rpc.BrokerCall} does the
  * rest on both brokers. To add a call:

@@ -121,6 +121,7 @@ public final class TalkingNode implements AutoCloseable {
     this.formedWith = Map.of(nodeId, directoryId);
     this.address = new HostPort("127.0.0.1", 1);
     this.rpc = new RpcVerticle(bus, settings, shards);
+    rpc.drainWithin(1); // Tests close nodes that have open commands or cut connections.
     serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status()));
     serve(
         RaftAddresses.RAFT_RECEIVED,
@@ -317,6 +318,7 @@ public final class TalkingNode implements AutoCloseable {
 
   /** Begins a clean stop of its gRPC server and clients. The bus stays until {@link #close}. */
   Future<Void> stop() {
+    rpc.drainWithin(Hang.NEVER_MS);
     return vertx.undeploy(controlLoop.deploymentID());
   }
 

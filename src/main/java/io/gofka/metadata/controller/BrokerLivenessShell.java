@@ -201,6 +201,13 @@ final class BrokerLivenessShell {
     }
   }
 
+  /** Fails the registrations that wait for a fencing; they have changed nothing yet. */
+  void refuseWaiting(ApiException refusal) {
+    List<Promise<Void>> waiting = List.copyOf(awaitingFencing.values());
+    awaitingFencing.clear();
+    waiting.forEach(registration -> registration.fail(refusal));
+  }
+
   boolean isHeard(int brokerId) {
     return liveness.isHeard(brokerId, log.nowMs());
   }

@@ -142,6 +142,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private boolean sweepAgain;
   private Future<Void> announced = Future.succeededFuture();
   private Future<Void> lastDecision = Future.succeededFuture();
+  private int scheduledSteps;
   private boolean takingSnapshot;
   private long bytesSinceSnapshot;
   private long lastSnapshotMs;
@@ -211,9 +212,28 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
             });
   }
 
+  /** A command that has begun proposes all its steps. A command that still waits is refused. */
   @Override
   public Future<?> stop() {
-    return super.stop().compose(withdrawn -> Future.fromCompletionStage(log.close(), context));
+    return super.stop()
+        .compose(withdrawn -> Future.<Void>future(this::completeAfterLastStep))
+        .compose(done -> Future.fromCompletionStage(log.close(), context))
+        .andThen(closed -> refuseWaitingCommands());
+  }
+
+  private void completeAfterLastStep(Promise<Void> proposed) {
+    if (scheduledSteps == 0) {
+      proposed.complete();
+    } else {
+      vertx.runOnContext(turn -> completeAfterLastStep(proposed));
+    }
+  }
+
+  /** They wait for a tick, and no tick comes after the stop. */
+  private void refuseWaitingCommands() {
+    var stopped = new ApiException(ErrorCode.NOT_CONTROLLER, "the controller has stopped");
+    brokers.refuseWaiting(stopped);
+    elections.refuseWaiting(stopped);
   }
 
   // Events of the log
@@ -484,7 +504,12 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
             .map(done -> new CommandResult<>(step.reply(), offset))
             .onComplete(answer::complete, cause -> answer.fail(refusal(cause, begun)));
       } else {
-        vertx.runOnContext(turn -> performNext(steps, inTerm, true, answer));
+        scheduledSteps++;
+        vertx.runOnContext(
+            turn -> {
+              scheduledSteps--;
+              performNext(steps, inTerm, true, answer);
+            });
       }
     } catch (RuntimeException refused) {
       answer.fail(refusal(refused, begun));

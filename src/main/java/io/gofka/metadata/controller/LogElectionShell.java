@@ -1,5 +1,6 @@
 package io.gofka.metadata.controller;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.CommandResult;
@@ -114,6 +115,13 @@ final class LogElectionShell {
       reportsDueMs = log.nowMs() + REQUEST_WAIT_MS;
     }
     return reported.map(Promise::future).orElse(Future.succeededFuture());
+  }
+
+  /** Fails the elections that wait for reports; they have changed nothing yet. */
+  void refuseWaiting(ApiException refusal) {
+    Optional<Promise<Void>> waiting = reported;
+    reported = Optional.empty();
+    waiting.ifPresent(reports -> reports.fail(refusal));
   }
 
   void onLeadershipChanged() {

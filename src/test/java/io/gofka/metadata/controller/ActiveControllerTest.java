@@ -44,6 +44,7 @@ import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
+import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
@@ -208,6 +209,10 @@ class ActiveControllerTest {
   }
 
   private static RegisterBroker broker(int id, int process) {
+    return broker(id, process, Map.of());
+  }
+
+  private static RegisterBroker broker(int id, int process, Map<String, VersionRange> features) {
     return new RegisterBroker(
         "n" + id,
         OptionalInt.of(id),
@@ -217,7 +222,7 @@ class ActiveControllerTest {
         Optional.empty(),
         List.of(),
         OptionalLong.empty(),
-        Map.of());
+        features);
   }
 
   private BrokerHeartbeat beat(Registration registration, boolean wantShutDown) throws Exception {
@@ -340,7 +345,7 @@ class ActiveControllerTest {
 
     log.atOnce(
         () -> {
-          registerOnce(broker(1, 2)).onComplete(answered);
+          askOnce(Commands.REGISTER_BROKER, broker(1, 2)).onComplete(answered);
           controller.stop();
         });
 
@@ -358,28 +363,63 @@ class ActiveControllerTest {
     log.lead("n1"); // In a new term, both brokers are suspected until their probes are answered.
     nextLateProbe();
     nextLateProbe();
-    Promise<CommandResult<?>> answered = Promise.promise();
-    log.atOnce(() -> registerOnce(broker(1, 2)).onComplete(answered));
-    Promise<ProbeNode.Result> ofFormer = nextLateProbe();
-    var dead = new ProbeNode.Result(Outcome.REFUSED, Optional.empty());
-    client.run(() -> Future.succeededFuture(ofFormer.tryComplete(dead)));
+    Future<CommandResult<?>> answered = beginCommand(Commands.REGISTER_BROKER, broker(1, 2));
+    reportDead(nextLateProbe());
     quorum(); // The controller has the result of the probe before this answer.
-    assertFalse(answered.future().isComplete());
+    assertFalse(answered.isComplete());
 
-    Promise<Void> stopped = Promise.promise();
-    log.atOnce(() -> controller.stop().<Void>mapEmpty().onComplete(stopped));
-    await(stopped.future());
+    stopController();
 
-    assertTrue(answered.future().isComplete(), "the registration is answered");
-    ApiException refused = assertThrows(ApiException.class, () -> await(answered.future()));
-    assertEquals(ErrorCode.NOT_CONTROLLER, refused.errorCode());
+    assertTrue(answered.isComplete(), "the registration is answered");
+    assertNotController(answered);
+  }
+
+  @Test
+  void stopRefusesAnElectionThatWaitsForReports() throws Exception {
+    log.lead("n1");
+    Registration leader = active(1);
+    Registration outOfSync = register(broker(2, 1, Features.supported()));
+    createTopic(1, 2);
+    heartbeat(leader, true);
+    heartbeat(outOfSync, false);
+    awaitImage(now -> now.isActive(2) && !partition(now).hasLeader());
+    Future<CommandResult<?>> answered =
+        beginCommand(Commands.ELECT_BY_LOGS, new ElectByLogsRequest());
+
+    stopController();
+
+    assertTrue(answered.isComplete(), "the election is answered");
+    assertNotController(answered);
   }
 
   /** Asks on the present loop, and doesn't try again. */
-  private Future<CommandResult<?>> registerOnce(RegisterBroker broker) {
+  private <Q, R> Future<CommandResult<?>> askOnce(Command<Q, R> command, Q asked) {
     return bus.request(
         CommandAddresses.CONTROLLER_COMMAND,
-        new CommandRequest<>(Commands.REGISTER_BROKER, broker, Principal.ANONYMOUS, Hang.NEVER_MS));
+        new CommandRequest<>(command, asked, Principal.ANONYMOUS, Hang.NEVER_MS));
+  }
+
+  /** The same on the controller's loop, without waiting. */
+  private <Q, R> Future<CommandResult<?>> beginCommand(Command<Q, R> command, Q asked) {
+    Promise<CommandResult<?>> answered = Promise.promise();
+    log.atOnce(() -> askOnce(command, asked).onComplete(answered));
+    return answered.future();
+  }
+
+  private void stopController() throws Exception {
+    Promise<Void> stopped = Promise.promise();
+    log.atOnce(() -> controller.stop().<Void>mapEmpty().onComplete(stopped));
+    await(stopped.future());
+  }
+
+  private static void assertNotController(Future<CommandResult<?>> answered) {
+    ApiException refused = assertThrows(ApiException.class, () -> await(answered));
+    assertEquals(ErrorCode.NOT_CONTROLLER, refused.errorCode());
+  }
+
+  private void reportDead(Promise<ProbeNode.Result> probe) throws Exception {
+    var dead = new ProbeNode.Result(Outcome.REFUSED, Optional.empty());
+    client.run(() -> Future.succeededFuture(probe.tryComplete(dead)));
   }
 
   private Promise<ProbeNode.Result> nextLateProbe() {

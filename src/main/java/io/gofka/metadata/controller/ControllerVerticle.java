@@ -78,15 +78,21 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   /** A proposal that is not committed yet; completes when its image is announced. */
   private record PendingProposal(long index, long proposedMs, Promise<Void> committed) {}
 
-  /** The functions that the monitoring of brokers uses. */
+  /**
+   * The functions that the monitoring of brokers uses. The result of a probe can arrive after the
+   * stop, and must then begin no change.
+   */
   private final class Access implements BrokerLivenessShell.ControllerAccess {
     @Override
     public boolean leading() {
-      return leading;
+      return leading && !isStopped();
     }
 
     @Override
     public void checkLeading() {
+      if (isStopped()) {
+        throw stopRefusal();
+      }
       ControllerVerticle.this.checkLeading();
     }
 
@@ -231,9 +237,12 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
 
   /** They wait for a tick, and no tick comes after the stop. */
   private void refuseWaitingCommands() {
-    var stopped = new ApiException(ErrorCode.NOT_CONTROLLER, "the controller has stopped");
-    brokers.refuseWaiting(stopped);
-    elections.refuseWaiting(stopped);
+    brokers.refuseWaiting(stopRefusal());
+    elections.refuseWaiting(stopRefusal());
+  }
+
+  private static ApiException stopRefusal() {
+    return new ApiException(ErrorCode.NOT_CONTROLLER, "the controller has stopped");
   }
 
   // Events of the log

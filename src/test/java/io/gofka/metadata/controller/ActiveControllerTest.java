@@ -375,6 +375,20 @@ class ActiveControllerTest {
   }
 
   @Test
+  void registrationWhoseProbeEndsAfterTheStopIsRefused() throws Exception {
+    log.lead("n1");
+    register(broker(1, 1));
+    probesAreLate = true;
+    Future<CommandResult<?>> answered = beginCommand(Commands.REGISTER_BROKER, broker(1, 2));
+    Promise<ProbeNode.Result> ofFormer = nextLateProbe();
+
+    stopController();
+    reportDead(ofFormer);
+
+    assertNotController(answered);
+  }
+
+  @Test
   void stopRefusesAnElectionThatWaitsForReports() throws Exception {
     log.lead("n1");
     Registration leader = active(1);

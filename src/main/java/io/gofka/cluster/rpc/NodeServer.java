@@ -214,6 +214,7 @@ public final class NodeServer {
    * arrives behind those calls. The answer to the second ping proves that the replies were read:
    * the reset of a closed socket can discard unread replies.
    */
+  @SuppressWarnings("deprecation") // HttpConnection.shutdown can't name the highest stream id.
   private static Future<Void> drain(HttpConnection connection, ConnectedNode node) {
     Promise<Void> drained = Promise.promise();
     node.closers.add(() -> drained.tryComplete()); // A ping doesn't fail when its connection ends.

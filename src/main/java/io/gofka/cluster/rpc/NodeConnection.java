@@ -28,7 +28,6 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
@@ -93,10 +92,8 @@ public final class NodeConnection {
         GrpcInternals.client(
             vertx, new GrpcClientOptions().setMaxMessageSize(Limits.MAX_MESSAGE_BYTES), http);
     http.exceptionHandler(broken -> LOG.debug("The connection to {} broke", address, broken));
-    // A TLS server that isn't a node may choose HTTP/1.1, where this handler is not supported.
-    if (http.protocolVersion() == HttpVersion.HTTP_2) {
-      http.goAwayHandler(goAway -> isRemoteClosing = true);
-    }
+    // Called at a GOAWAY. With a goAwayHandler, Vert.x would leak a copy of that frame's data.
+    http.shutdownHandler(v -> isRemoteClosing = true);
     http.closeHandler(v -> end());
   }
 

@@ -17,6 +17,7 @@ import io.gofka.log.partition.TruncationCheck;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.TieredShards;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Seeds;
@@ -392,7 +393,11 @@ class GiveUpTest {
         .giveUp(new GiveUpRecords(tiered.id, List.of(new OffsetRange(1, 3))), lost -> {});
     tiered.cluster.advance(5_000);
     tiered.cluster.cut(1, 2);
-    tiered.upload(2);
+    TierPointer uploaded = tiered.put(2);
+    tiered.log(1).tier().setNeedsConfirmations(true);
+    tiered.commit(uploaded);
+    tiered.log(1).tier().confirm(uploaded, 2, Long.MAX_VALUE);
+    tiered.log(1).enforceRetention(ManualShardHost.NOW);
     tiered.cluster.advance(20_000);
     assertEquals(List.of(2L, 3L), tiered.local(1));
 

@@ -20,7 +20,9 @@ import io.gofka.log.segment.TailScan;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.UnreadableException;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -389,6 +391,24 @@ final class SegmentRecovery {
     return indexed;
   }
 
+  /**
+   * Whether the next segment begins with this leader epoch or a later epoch. The metadata is then
+   * older than the log.
+   */
+  private boolean confirms(Optional<Long> next, int leaderEpoch) {
+    if (next.isEmpty()) {
+      return false;
+    }
+    var header = ByteBuffer.allocate(RecordBatch.MAGIC_AT);
+    try (DiskFile file = disk.open(LogFiles.segment(folder, next.get()))) {
+      file.read(header, 0);
+    } catch (IOException unreadable) {
+      return true; // Without proof, no epoch is changed.
+    }
+    return !header.hasRemaining()
+        && header.getInt(RecordBatch.PARTITION_LEADER_EPOCH_AT) >= leaderEpoch;
+  }
+
   private record Scanned(Indexed valid, boolean isUnreadable) {}
 
   private Scanned scan(long baseOffset, int size, Indexed known, Optional<Long> next)
@@ -406,7 +426,7 @@ final class SegmentRecovery {
               lastEpoch(),
               syncedOffset,
               next,
-              epoch -> past.isEmpty() || past.get().mayHaveEpoch(epoch));
+              epoch -> past.isEmpty() || past.get().mayHaveEpoch(epoch) || confirms(next, epoch));
       var scan = new TailScan(file, bounds, config.indexIntervalBytes());
       Indexed found = scan.run(known);
       if (scan.unreadable().isPresent() && past.isEmpty()) {

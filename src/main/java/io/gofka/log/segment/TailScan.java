@@ -133,12 +133,11 @@ public final class TailScan {
   }
 
   /**
-   * Whether only the log's last batch has a leader epoch that hasn't begun. With more such batches,
-   * the metadata is older than the log.
+   * Whether only the segment's last batch has a leader epoch that hasn't begun. With more such
+   * batches, the metadata is older than the log.
    */
   private boolean hasFalseEpoch(Optional<SegmentSummary> beforeLeap, SegmentIndexer scanned) {
     return beforeLeap.isPresent()
-        && bounds.nextBaseOffset().isEmpty()
         && !bounds.mayHaveEpoch().test(scanned.lastEpoch())
         && bounds.mayHaveEpoch().test(Math.max(bounds.minEpoch(), beforeLeap.get().lastEpoch()));
   }

@@ -300,6 +300,21 @@ class DamagedSectorTest {
     assertEquals(1, shards.log(1).latestEpoch());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void falseLastEpochOfACompleteSegmentWithoutAnIndexIsPutRight(int laterRecords)
+      throws IOException {
+    start(3);
+    append(RECORDS);
+    shards.log(1).rollEarly(ManualShardHost.NOW);
+    append(laterRecords);
+    flipLastEpoch(1, 13);
+    disk(1).delete(LogFiles.index(shards.log(1).folder(), 0));
+    killAllWithoutALeader();
+    assertWhole(1);
+    assertEquals(1, shards.log(1).latestEpoch());
+  }
+
   @Test
   void lastEpochWithSeveralFalseBitsIsPatched() throws IOException {
     start(3);

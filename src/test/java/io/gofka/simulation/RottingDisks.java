@@ -434,8 +434,9 @@ final class RottingDisks {
     for (SimulatedBroker broker : workload.brokers()) {
       workload.replicas(broker).stream()
           .flatMap(there -> there.shard().damage().unscrubbed().stream())
+          .filter(log -> !stateOf(log.partition()).hasLeader())
+          .filter(log -> workload.isLossy(broker) || lacksProof(broker, log))
           .map(DescribeDamage.Unscrubbed::partition)
-          .filter(partition -> workload.isLossy(broker) && !stateOf(partition).hasLeader())
           .forEach(
               partition ->
                   unopened
@@ -453,6 +454,37 @@ final class RottingDisks {
                   Commands.ELECT_BY_LOGS,
                   new ElectByLogsRequest().topics(List.of(topic)).withoutBrokers(brokerIds));
         });
+  }
+
+  /**
+   * Whether no patch can be proven: a new leader epoch follows the damaged segment, and an open
+   * replica has lost that epoch's first batch.
+   */
+  private boolean lacksProof(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
+    MemoryDisk disk = workload.disk(broker);
+    List<String> paths = files(disk, log.partition(), LogFiles.SEGMENT);
+    long offset = log.damagedOffset().orElse(-1);
+    int next = (int) paths.stream().filter(path -> baseOffsetOf(path) <= offset).count();
+    if (next == 0 || next == paths.size()) {
+      return false;
+    }
+    long first = baseOffsetOf(paths.get(next));
+    int lastEpoch = epochs(disk, paths.get(next - 1)).stream().reduce(-1, Math::max);
+    return epochs(disk, paths.get(next)).stream().limit(1).anyMatch(epoch -> epoch > lastEpoch)
+        && damage().stream()
+            .filter(each -> each.partition().equals(log.partition()))
+            .anyMatch(each -> each.startOffset() <= first && first < each.endOffset());
+  }
+
+  private static List<Integer> epochs(MemoryDisk disk, String path) {
+    ByteBuf bytes = Unpooled.wrappedBuffer(disk.content(path));
+    List<Integer> epochs = new ArrayList<>();
+    for (long at = 0; at + RecordBatch.HEADER_BYTES <= bytes.writerIndex(); ) {
+      var batch = new RecordBatch(bytes, (int) at);
+      epochs.add(batch.partitionLeaderEpoch());
+      at += Math.max(RecordBatch.HEADER_BYTES, batch.sizeInBytes());
+    }
+    return epochs;
   }
 
   /** What the brokers have found, and not repaired. */

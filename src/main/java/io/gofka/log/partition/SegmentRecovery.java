@@ -253,7 +253,7 @@ final class SegmentRecovery {
     for (int i = 0; i < baseOffsets.size(); i++) {
       List<Long> rest = baseOffsets.subList(i + 1, baseOffsets.size());
       Optional<Long> next = rest.isEmpty() ? Optional.empty() : Optional.of(rest.get(0));
-      Found found = segment(baseOffsets.get(i), next);
+      Found found = segment(baseOffsets.get(i), rest);
       segments.add(found.segment);
       proven = found.known.summary();
       if (allProven) {
@@ -296,7 +296,8 @@ final class SegmentRecovery {
     }
   }
 
-  private Found segment(long baseOffset, Optional<Long> next) throws IOException {
+  private Found segment(long baseOffset, List<Long> later) throws IOException {
+    Optional<Long> next = later.stream().findFirst();
     long fileSize = disk.size(LogFiles.segment(folder, baseOffset));
     SegmentSummary summary = summaries.getOrDefault(baseOffset, SegmentSummary.empty(baseOffset));
     if (summary.sizeBytes() > fileSize) {
@@ -329,7 +330,7 @@ final class SegmentRecovery {
       return new Found(segment, fileSize, true, known, false);
     }
     Indexed known = known(baseOffset);
-    Scanned scanned = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known, next);
+    Scanned scanned = scan(baseOffset, (int) Math.min(fileSize, Integer.MAX_VALUE), known, later);
     Indexed found = scanned.valid;
     if (found.summary().sizeBytes() < summary.sizeBytes() && past.isEmpty()) {
       throw corrupt(
@@ -391,31 +392,33 @@ final class SegmentRecovery {
     return indexed;
   }
 
-  /**
-   * Whether the next segment begins with this leader epoch or a later epoch. The metadata is then
-   * older than the log.
-   */
-  private boolean confirms(Optional<Long> next, int leaderEpoch) {
-    if (next.isEmpty()) {
-      return false;
+  /** See {@link TailScan.Bounds#laterEpoch}. */
+  private int firstEpochIn(List<Long> baseOffsets) throws IOException {
+    for (long baseOffset : baseOffsets) {
+      String path = LogFiles.segment(folder, baseOffset);
+      if (disk.size(path) > 0) {
+        var header = ByteBuffer.allocate(RecordBatch.MAGIC_AT + 1);
+        try (DiskFile file = disk.open(path)) {
+          file.read(header, 0);
+        } catch (UnreadableException badSector) {
+          return Integer.MAX_VALUE;
+        }
+        return header.get(RecordBatch.MAGIC_AT) == RecordBatch.MAGIC
+            ? header.getInt(RecordBatch.PARTITION_LEADER_EPOCH_AT)
+            : Integer.MAX_VALUE;
+      }
     }
-    var header = ByteBuffer.allocate(RecordBatch.MAGIC_AT);
-    try (DiskFile file = disk.open(LogFiles.segment(folder, next.get()))) {
-      file.read(header, 0);
-    } catch (IOException unreadable) {
-      return true; // Without proof, no epoch is changed.
-    }
-    return !header.hasRemaining()
-        && header.getInt(RecordBatch.PARTITION_LEADER_EPOCH_AT) >= leaderEpoch;
+    return LeaderEpochs.NONE;
   }
 
   private record Scanned(Indexed valid, boolean isUnreadable) {}
 
-  private Scanned scan(long baseOffset, int size, Indexed known, Optional<Long> next)
+  private Scanned scan(long baseOffset, int size, Indexed known, List<Long> later)
       throws IOException {
     if (known.summary().sizeBytes() == size) {
       return new Scanned(known, false);
     }
+    int laterEpoch = firstEpochIn(later);
     DiskFile file = disk.open(LogFiles.segment(folder, baseOffset));
     try {
       var bounds =
@@ -425,8 +428,9 @@ final class SegmentRecovery {
               cleaned.mayHaveGaps(baseOffset),
               lastEpoch(),
               syncedOffset,
-              next,
-              epoch -> past.isEmpty() || past.get().mayHaveEpoch(epoch) || confirms(next, epoch));
+              later.stream().findFirst(),
+              laterEpoch,
+              epoch -> epoch <= laterEpoch || past.isEmpty() || past.get().mayHaveEpoch(epoch));
       var scan = new TailScan(file, bounds, config.indexIntervalBytes());
       Indexed found = scan.run(known);
       if (scan.unreadable().isPresent() && past.isEmpty()) {

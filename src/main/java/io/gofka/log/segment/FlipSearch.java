@@ -67,7 +67,8 @@ final class FlipSearch {
   /** The same for a last batch whose leader epoch hasn't begun. */
   OptionalLong bitInLastEpoch(SegmentSummary before) throws IOException {
     RecordBatch last = scanner.headerAt(before.sizeBytes()).orElseThrow();
-    return onlyOf(bitsInEpoch(before, last, last.partitionLeaderEpoch()));
+    int maxEpoch = bounds.laterEpoch() < 0 ? last.partitionLeaderEpoch() : bounds.laterEpoch();
+    return onlyOf(bitsInEpoch(before, last, maxEpoch));
   }
 
   private static OptionalLong onlyOf(List<Long> bits) {

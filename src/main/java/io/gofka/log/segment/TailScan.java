@@ -38,6 +38,8 @@ public final class TailScan {
    * @param minEpoch leader epoch of the last record before the segment
    * @param syncedOffset up to where other files prove that the log was durable
    * @param nextBaseOffset of the following segment
+   * @param laterEpoch leader epoch of the first batch after the segment; negative without such a
+   *     batch, and {@code Integer.MAX_VALUE} if its header is damaged
    * @param mayHaveEpoch false for a leader epoch that hasn't begun
    */
   public record Bounds(
@@ -47,6 +49,7 @@ public final class TailScan {
       int minEpoch,
       long syncedOffset,
       Optional<Long> nextBaseOffset,
+      int laterEpoch,
       IntPredicate mayHaveEpoch) {
     boolean continues(RecordBatch batch, long endOffset, int lastEpoch) {
       return (mayHaveGaps ? batch.baseOffset() >= endOffset : batch.baseOffset() == endOffset)

@@ -315,6 +315,21 @@ class DamagedSectorTest {
     assertEquals(1, shards.log(1).latestEpoch());
   }
 
+  /** Epoch 11 is one bit away from 3, 9 and 10, which have all begun. */
+  @Test
+  void nextSegmentTellsTheOnlyReplicaWhichEpochIsTrue() throws IOException {
+    start(1);
+    shards.cluster.lead("t", 1, 3, 1);
+    append(RECORDS);
+    shards.log(1).rollEarly(ManualShardHost.NOW);
+    append(2);
+    flipLastEpoch(1, 3);
+    disk(1).delete(LogFiles.index(shards.log(1).folder(), 0));
+    shards.cluster.lead("t", 1, 10, 1);
+    killAll();
+    assertWhole(1);
+  }
+
   @Test
   void lastEpochWithSeveralFalseBitsIsPatched() throws IOException {
     start(3);

@@ -211,8 +211,8 @@ class ShardRunFilesTest {
     host.forgetWork();
     disk.kill();
     disk.flip(disk.files(LogFiles.SEGMENT).get(0), RecordBatch.PARTITION_LEADER_EPOCH_AT, 0);
-    // In the last segment, the opening would correct the epoch.
-    disk.put(LogFiles.segment(LogDirectory.folderOf(ORDERS), 1), new byte[0]);
+    // The opening would correct the epoch, but the next segment's torn header may have it too.
+    disk.put(LogFiles.segment(LogDirectory.folderOf(ORDERS), 1), new byte[1]);
 
     lastServedId = new UUID(1, 1);
     start();

@@ -33,7 +33,7 @@ import java.util.stream.LongStream;
  *
  * <p>The producer state also has the offsets of the markers above the high watermark. These markers
  * keep their offsets, because an in-sync follower may end before them, and can't copy the log
- * again.
+ * again. Only the transaction's first batch names the producer of such a commit marker.
  */
 public final class RestoredMarkers {
   /** No coordinator has this epoch, so a replica that copies such a marker recognises it. */
@@ -226,6 +226,17 @@ public final class RestoredMarkers {
             .toList();
     needs.removeIf(hasExpired);
     return replaced;
+  }
+
+  /**
+   * After the last batch: the last lost commit marker above the high watermark that can't be
+   * restored at its offset, because the log lacks the first batch of its transaction.
+   */
+  public Optional<Long> unrestorableMarker(List<OffsetRange> lost) {
+    return unreplicatedMarkers.values().stream()
+        .filter(offset -> !known.containsKey(offset))
+        .filter(offset -> lost.stream().anyMatch(range -> range.contains(offset)))
+        .max(Comparator.naturalOrder());
   }
 
   /**

@@ -31,6 +31,12 @@ import java.util.stream.Stream;
 final class ShardLosses {
   private static final String UNCONFIRMED =
       "More offsets are lost than were confirmed. Run the command again.";
+  private static final String UNRESTORABLE_MARKER =
+      "The commit marker at offset %s is lost above the high watermark, and the log lacks the first"
+          + " batch of its transaction, so a follower that can be elected could miss the commit."
+          + " Run the command again when the high watermark has passed that offset. If too few"
+          + " replicas are in sync for that, lower the topic's min.insync.replicas until the offsets"
+          + " are given up.";
 
   private final PartitionTable table;
   private final Parts parts;
@@ -171,6 +177,7 @@ final class ShardLosses {
       markers.takeReplaced(lost).forEach(it -> copies.remove(it.producerId(), it.offsets()));
       var placed = markers.place(inOrder(lost, copies.gaps()), partition.visibleStartOffset());
       List<OffsetRange> all = inOrder(lost, copies.ranges());
+      Optional<Long> unrestorable = markers.unrestorableMarker(lost);
       if (!request.confirms(lost)
           || copies.ranges().stream()
               .anyMatch(range -> within(lost, range).findAny().isPresent())) {
@@ -181,6 +188,8 @@ final class ShardLosses {
                 .formatted(UnfittingCopies.MAX_BYTES >> 20));
       } else if (!all.stream().allMatch(log.damage()::isKnown)) {
         fail("Some of the offsets were repaired meanwhile. Run the command again.");
+      } else if (unrestorable.isPresent()) {
+        fail(UNRESTORABLE_MARKER.formatted(unrestorable.get()));
       } else if (placed.isEmpty()) {
         fail("The lost offsets have no room for the missing transaction markers.");
       } else {

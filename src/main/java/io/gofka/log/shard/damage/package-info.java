@@ -39,9 +39,6 @@
  *   <li>Nothing tells which lost offset had which commit marker. So a follower that is out of sync,
  *       and ends before offsets that were given up, copies the whole log again. A recovery from a
  *       producer snapshot before these offsets also reads the records of its open transactions.
- *   <li>An in-sync follower can miss a marker that was lost above the high watermark, if the
- *       transaction's first batch is lost too. The coordinator repeats such a marker; a mirror
- *       doesn't.
  *   <li>If all replicas of a compacted partition are damaged, a tombstone may be damaged on one
  *       replica and expired on the others. {@code gofka scrub --give-up} then offers to take a copy
  *       that doesn't fit, for one segment in each run. No key loses its value, but a deleted key

@@ -3,6 +3,7 @@ package io.gofka.log.shard.damage;
 import static io.gofka.log.shard.damage.RottingShards.IN_RECORDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -376,6 +377,44 @@ class RepairAfterGiveUpTest {
     assertEquals(List.of(marker), markers(1));
     assertEquals(shards.log(1).logEndOffset(), shards.log(2).logEndOffset());
     assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+  }
+
+  /** The follower has seen the transaction begin, and nobody repeats the marker of a mirror. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void giveUpIsRefusedWhileAnInSyncFollowerNeedsAMarkerOfAnUnknownProducer(boolean hasSecondBatch)
+      throws IOException {
+    stop();
+    shards = new RottingShards(2, Map.of("internal.segment.bytes", "10000000"));
+    long first = shards.putInTransaction(7, "lost");
+    if (hasSecondBatch) {
+      shards.putInTransaction(7, "committed");
+    }
+    shards.append(9);
+    shards.isolate(2);
+    shards.append(10);
+    long marker = shards.end(7, EndTxnMarker.Type.COMMIT);
+    shards.append(3);
+    damageBoth(first, 2);
+    shards.flip(1, marker, IN_RECORDS);
+    shards.connect();
+    shards.scrub(1);
+
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.age();
+    shards.age();
+    String refusal = shards.report(1).damage().toString();
+    shards.cluster.configure(
+        "t", Map.of("min.insync.replicas", "1", "internal.segment.bytes", "10000000"));
+    shards.age();
+    shards.giveUp(shards.giveUp(List.of()).ranges());
+    shards.age();
+
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+    assertTrue(refusal.contains("The commit marker at offset " + marker + " is lost"), refusal);
+    assertEquals(hasSecondBatch ? List.of(7L) : List.of(), producersOfMarkers(2));
+    shards.assertRepaired();
+    shards.cluster.assertEqualLogs(shards.id);
   }
 
   /** All markers have the same size, so the index doesn't tell them apart. */

@@ -286,7 +286,7 @@ public final class ProducerState {
   private Optional<AbortedTransaction> ended(
       RecordBatch batch, EndTxnMarker marker, long timestampMs) {
     ProducerEntry producer = enter(batch, timestampMs);
-    producer.coordinatorEpoch = Math.max(producer.coordinatorEpoch, marker.coordinatorEpoch());
+    producer.onMarker(marker.coordinatorEpoch());
     if (!producer.isInTransaction()) {
       // A repeated marker, or a transaction without records in this partition.
       return Optional.empty();
@@ -486,7 +486,7 @@ public final class ProducerState {
         producer.epoch,
         producer.lastSequence(),
         producer.lastTimestampMs,
-        producer.coordinatorEpoch,
+        Math.max(producer.coordinatorEpoch, ProducerEntry.NO_COORDINATOR_EPOCH),
         producer.transactionFirstOffset);
   }
 

@@ -368,6 +368,38 @@ class GiveUpTest {
     tiered.cluster.stop();
   }
 
+  /** Broker 2 copies only the restored marker, and can't ask the bucket for open transactions. */
+  @Test
+  void restoredMarkerHoldsTheRecordsOfItsTransactionOnABrokerWithoutABucket() throws IOException {
+    var tiered = new TieredShards();
+    tiered.cluster.configure(
+        TieredShards.TOPIC, Map.of("internal.segment.bytes", "100", "local.retention.bytes", "1"));
+    tiered.produceInTransaction(7, 0);
+    tiered.appendPlain(3);
+    tiered.end(7, EndTxnMarker.Type.COMMIT);
+    tiered.appendPlain(5);
+    tiered.cluster.advance(20_000);
+    var leader = tiered.cluster.broker(1);
+    leader.disk().flip(tiered.log(1).reader().segmentFor(4).path(), IN_RECORDS, 0);
+    leader.shard().damage().scrub(new ScrubLogs(Optional.empty()));
+    tiered.connect();
+    leader
+        .shard()
+        .damage()
+        .giveUp(new GiveUpRecords(tiered.id, List.of(new OffsetRange(4, 5))), lost -> {});
+    tiered.cluster.advance(10_000);
+    assertEquals(List.of(0L, 10L), tiered.local(2));
+
+    tiered.upload(4);
+    tiered.cluster.broker(2).shard().tidy();
+    assertEquals(List.of(0L, 10L), tiered.local(2));
+
+    tiered.upload(9);
+    tiered.cluster.broker(2).shard().tidy();
+    assertEquals(List.of(9L, 10L), tiered.local(2));
+    tiered.cluster.stop();
+  }
+
   /** The log has no other snapshot, and the restored marker is only in the bucket. */
   @Test
   void tieredLogThatBeginsBetweenLostOffsetsRecoversItsProducerWithoutTheTransaction()

@@ -196,7 +196,7 @@ public final class OrphanVerticle extends BusVerticle {
             writer.producer().producerId(),
             (short) (writer.producer().epoch() + 1),
             MarkerEpoch.NEXT,
-            orphan.coordinatorEpoch(),
+            Math.max(0, orphan.coordinatorEpoch()), // With -1, it would pass for a restored marker.
             type);
     return bus.request(
             TransactionAddresses.TRANSACTION_WRITE_MARKERS,

@@ -87,5 +87,6 @@ class OrphanVerticleTest {
     Await.until("a marker is written", () -> !markers.isEmpty());
     assertEquals(8, markers.get(0).producerId());
     assertEquals(EndTxnMarker.Type.ABORT, markers.get(0).type());
+    assertEquals(0, markers.get(0).coordinatorEpoch(), "-1 is the epoch of restored markers");
   }
 }

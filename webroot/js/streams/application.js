@@ -5,6 +5,7 @@ import { watch } from '../feed.js';
 import { ago, count, span } from '../format.js';
 import { health, meter, note, sentences, state } from '../parts.js';
 import { rights } from '../rights.js';
+import { dropped } from './dropped.js';
 import { graph } from './graph.js';
 
 const PAGE_ROWS = 20;
@@ -74,7 +75,8 @@ export class StreamsApp {
     return html`<section class="panel sapp"><header><h2>${app.name}: ${app.summary}</h2></header>
         <div class="pad">${holder ? html`<p class="note ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>` : nothing}${remarks(app)}
           ${graph(app, trouble?.subtopology, (width ?? innerWidth) - MARGINS)}</div></section>
-      ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>Phase</th><th class="num wide">Lag</th><th class="num wider">Late</th><th>Time</th></tr></thead>
+      ${dropped(app.dropped ?? [])}
+      ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>Phase</th><th class="num wide">Lag</th><th class="num wider" title="Since the task was opened">Late</th><th>Time</th></tr></thead>
         <tbody>${app.tasks.map(task => row(task, task.task === trouble?.task && task.phase !== 'standby'))}</tbody></table></div></section>` : nothing}
       ${app.pages > 1 ? pages(app, PAGE_ROWS) : nothing}`;
   }

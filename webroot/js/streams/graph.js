@@ -26,7 +26,7 @@ function operator(place) {
     one.dynamicSink && 'writes each record to the topic that its TopicNameExtractor chooses',
     store && `keeps its state in ${store}`, one.records !== undefined && `has got ${plural(one.records, 'record')}`];
   return html`<li class=${topic ? 'topic' : store ? 'stores' : ''} title=${about.filter(Boolean).join('\n')} ${px({ x: place.x, y: place.y, ow: place.width })}>
-    ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${what}</b>${rest ? html`<span>${rest}</span>` : nothing}${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.late)}
+    ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${what}</b>${rest ? html`<span>${rest}</span>` : nothing}${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.totalLate)}
     ${place.out ? html`<span class="no out">${place.out}</span>` : nothing}</li>`;
 }
 
@@ -36,7 +36,7 @@ function box(one, holding) {
   return html`${one.left ? html`<svg class="edges" width=${BETWEEN} height=${linksHeight} aria-hidden="true">${one.links.map(topicLine)}</svg>` : nothing}
     <section class="subtopology ${name === holding ? 'holds' : ''}" ${px({ w: one.width, h: one.height, oh: OPERATOR_HEIGHT })}>
       <header><h3 title=${name}>${name}</h3><span class="quiet small wide">${plural(tasks, 'task')}</span>${name === holding ? html`<span class="wide">${state('warn', 'holds time back')}</span>` : nothing}
-        ${lateRecords(operators.reduce((sum, each) => sum + (each.late ?? 0), 0))}</header>
+        ${lateRecords(operators.reduce((sum, each) => sum + (each.totalLate ?? 0), 0))}</header>
       <div class="operators"><svg class="edges" width=${one.width} height=${one.height} aria-hidden="true">${one.edges.map(edge)}${one.stubs.map(topicLine)}</svg><ol>${one.places.map(operator)}</ol></div></section>`;
 }
 

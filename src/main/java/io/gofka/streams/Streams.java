@@ -76,6 +76,23 @@ public interface Streams {
   <K, V> GlobalTable<K, V> globalTable(Topic<K, V> topic);
 
   /**
+   * Makes a {@code null} key a failure where a key is needed, so that the {@linkplain #onFailure
+   * failure policy} applies, and can send the record to the dead-letter topic. Default: such a
+   * record is {@linkplain StreamsStatus.Task#skipped() skipped}.
+   *
+   * <p>A key is needed from the function of {@code keyBy}, in an inner join with a table, and by
+   * each operator with state, also by the table of a topic. The failure is a {@link
+   * io.gofka.client.GofkaException.BadData}. As any failure, it undoes what the record has done in
+   * other branches, and without a policy its task waits. To drop records on purpose, {@code filter}
+   * them.
+   *
+   * <p>Global tables, and rows for which {@code aggregateBy} finds no group, are not affected.
+   */
+  default Streams requireKeys() {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
+  /**
    * What to do with a record for which a function or a codec fails. Default: it is tried again
    * until it succeeds, and its task waits.
    *

@@ -30,6 +30,8 @@
  *       repartition topics and the changelog of a join by foreign key.
  *   <li>{@code APP.NAME.fillstate}, and {@code .rightfillstate} for a foreign key, are compacted,
  *       and say how far a new table is filled.
+ *   <li>{@code APP.dropcounts} has one compacted partition with JSON: the counts of late and
+ *       skipped records, which tasks write in their transactions.
  *   <li>{@code APP.queries} has 16 partitions, and keeps the queries and answers between instances
  *       for 10 minutes.
  *   <li>{@code APP.streams} has one compacted partition with JSON: the application's id, the graph

@@ -68,12 +68,22 @@ class StreamsCommandIT {
             .asList());
   }
 
+  private static long skipped() {
+    return new JsonObject(gofka(0, "streams words --json"))
+        .getJsonArray("applications")
+        .getJsonObject(0)
+        .getJsonArray("dropped")
+        .getJsonObject(0)
+        .getLong("skipped");
+  }
+
   @Test
   void applicationIsListedAndShownAndAfterAResetComputesEverythingAgain(@TempDir Path folder) {
     try (Gofka kafka = Gofka.connect(FIXTURE.bootstrap())) {
       for (String topic : List.of(LINES.name(), COUNTS.name(), "video.streams")) {
         await(kafka.admin().ensureTopic(topic, 1));
       }
+      await(kafka.send(LINES.tombstone("0")));
       await(kafka.send(LINES.record("1", "be")));
       await(kafka.send(Topic.ofStrings("video.streams").record("1", "no application")));
       Plan tooEarly = await(instance(kafka, folder).planReset());
@@ -102,7 +112,15 @@ class StreamsCommandIT {
       first.close();
       assertThrows(GofkaException.Refused.class, () -> await(tooEarly.apply()));
       assertTrue(gofka(0, "streams reset words --dry-run").contains("  words.counts.changelog\n"));
-      assertTrue(gofka(0, "streams words").startsWith("words: no instance runs, 2 tasks\n\n"));
+      String stopped = gofka(0, "streams words");
+      assertTrue(
+          stopped.matches("(?s)words: no instance runs, 2 tasks\n.*\nlines +0 +1 +[^\n]+ ago +-\n"),
+          stopped);
+
+      await(kafka.send(LINES.tombstone("0")));
+      RunningStreams restarted = instance(kafka, folder).start();
+      Await.until("the count has gone on", () -> skipped() == 2);
+      restarted.close();
       assertTrue(gofka(0, "streams reset words --yes").endsWith("Done.\n"));
       assertEquals(
           List.of(COUNTS.name()),
@@ -114,6 +132,7 @@ class StreamsCommandIT {
       RunningStreams second = instance(kafka, folder).start();
       assertEquals(List.of(1L, 1L), firstCounts(kafka, 2), "the folder's count is gone");
       second.close();
+      assertEquals(2, skipped(), "the counts have begun again");
     }
   }
 }

@@ -12,6 +12,7 @@ import io.gofka.common.SimilarName;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.Applications;
 import io.gofka.streams.status.Reset;
+import io.gofka.streams.status.StoredDrops;
 import io.gofka.tools.streams.Summary;
 import io.gofka.tools.streams.SummaryJson;
 import java.util.List;
@@ -116,7 +117,17 @@ public final class StreamsCommand implements Callable<Integer> {
                 .members(app.name())
                 .onFailure(failure -> connection.noted(failure, consequence))
                 .recoverWithItem(Integer.MAX_VALUE));
-    return Summary.of(app, members, Clock.SYSTEM.timestampMs());
+    String withoutDrops = "late and skipped records of " + app.name() + " may be missing";
+    StoredDrops drops =
+        connection.await(
+            applications
+                .drops(app)
+                .onFailure(
+                    failure ->
+                        failure instanceof GofkaException.AccessDenied
+                            || connection.noted(failure, withoutDrops))
+                .recoverWithItem(StoredDrops::unreadable));
+    return Summary.of(app, drops, members, Clock.SYSTEM.timestampMs());
   }
 
   /**

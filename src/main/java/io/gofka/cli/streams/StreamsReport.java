@@ -5,9 +5,11 @@ import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
 import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.topology.Graph;
+import io.gofka.tools.streams.Dropped;
 import io.gofka.tools.streams.Summary;
 import io.gofka.tools.streams.Summary.TaskRow;
 import java.io.PrintWriter;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.ToLongFunction;
 
 /** Applications as text for people. Any client may have chosen the texts in them. */
 final class StreamsReport {
@@ -32,21 +33,13 @@ final class StreamsReport {
           app.name(),
           Counts.text(app.running().size()),
           Counts.text(app.activeTasks().count()),
-          sum(app, InstanceReport.Task::lag),
-          sum(app, InstanceReport.Task::late),
+          app.running().isEmpty() ? NONE : Counts.text(app.reported(InstanceReport.Task::lag)),
+          app.running().isEmpty() && app.late() == 0 ? NONE : Counts.text(app.late()),
           app.running().isEmpty()
               ? "stopped"
               : app.troubles().isEmpty() ? "running" : app.troubles());
     }
     table.print(out);
-  }
-
-  private static String sum(Summary app, ToLongFunction<InstanceReport.Task> figure) {
-    return app.running().isEmpty() ? NONE : Counts.text(total(app, figure));
-  }
-
-  private static long total(Summary app, ToLongFunction<InstanceReport.Task> figure) {
-    return app.activeTasks().flatMap(task -> task.report().stream()).mapToLong(figure).sum();
   }
 
   static void print(Summary app, PrintWriter out) {
@@ -61,7 +54,7 @@ final class StreamsReport {
               + " ago.");
     }
     app.notes().forEach(note -> out.println(Printable.of(note)));
-    long skipped = total(app, InstanceReport.Task::skipped);
+    long skipped = app.skipped();
     if (skipped > 0) {
       out.println(
           "The tasks have skipped "
@@ -71,6 +64,10 @@ final class StreamsReport {
     app.version()
         .filter(version -> !version.graph().vertices().isEmpty())
         .ifPresent(version -> printGraph(app, version, out));
+    if (!app.dropped().isEmpty()) {
+      out.println();
+      printDropped(app.dropped(), out);
+    }
     if (!app.running().isEmpty()) {
       out.println();
       printTasks(app.tasks(), out);
@@ -86,7 +83,7 @@ final class StreamsReport {
               .map(vertex -> app.operators().get(vertex.id()))
               .filter(Objects::nonNull)
               .toList();
-      long late = counts.stream().mapToLong(InstanceReport.Operator::late).sum();
+      long late = line.vertices().stream().mapToLong(vertex -> app.lateAt(vertex.id())).sum();
       Integer partitions =
           line.vertices().isEmpty()
               ? null
@@ -106,6 +103,26 @@ final class StreamsReport {
             ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, perSecond))
             : Counts.text(Math.round(perSecond)))
         + "/s";
+  }
+
+  private static void printDropped(List<Dropped> rows, PrintWriter out) {
+    out.println("Late and skipped records since the first start or the last reset:");
+    TextTable table =
+        new TextTable("OPERATOR", "LATE", "SKIPPED", "LAST", "ENOUGH GRACE")
+            .numbers("LATE", "SKIPPED");
+    for (Dropped row : rows) {
+      table.add(
+          row.operator() + (row.vertex().isEmpty() ? " (other version)" : ""),
+          Counts.text(row.drops().late()),
+          Counts.text(row.drops().skipped()),
+          age(row.ageMs()) + " ago",
+          row.enoughGraceMs().map(Times::text).orElse(NONE));
+    }
+    table.print(out);
+    if (rows.stream().anyMatch(row -> row.enoughGraceMs().isPresent())) {
+      out.println(
+          "With that grace on each stream before the operator, no record would have been late.");
+    }
   }
 
   private static void printTasks(List<TaskRow> tasks, PrintWriter out) {

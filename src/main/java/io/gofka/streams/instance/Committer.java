@@ -1,6 +1,7 @@
 package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Commits;
 import io.gofka.streams.task.InputOffset;
@@ -122,8 +123,10 @@ final class Committer {
     List<RunningTask> owners = batches.stream().map(batch -> tasks.get(batch.task())).toList();
     Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
     batches.forEach(batch -> offsets.putAll(batch.offsets()));
+    List<EncodedRecord> records = SealedBatch.recordsOf(batches, scope.now().timestampMs());
+    owners.forEach(task -> records.addAll(task.dropRecords()));
     scope.when(
-        commits.commit(SealedBatch.recordsOf(batches, scope.now().timestampMs()), offsets),
+        commits.commit(records, offsets),
         lastOffsets -> {
           cycle.onCommitted(scope.now().nowMs());
           owners.forEach(task -> task.onCommitted(lastOffsets));

@@ -14,6 +14,7 @@ import io.gofka.streams.assign.Membership;
 import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.status.DropRecords;
 import io.gofka.streams.task.InstanceStatus;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.topology.Topology;
@@ -60,9 +61,10 @@ public final class Instance {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /** These three are {@code null} until the start has got so far. */
+  /** These four are {@code null} until the start has got so far. */
   private volatile LocalTasks tasks;
 
+  private DropTopic drops;
   private Future<StoreOpener.Opened> store;
   private volatile Member member;
 
@@ -108,6 +110,8 @@ public final class Instance {
 
   private void openStore(UUID application) {
     queries.onLayout(topics.layout());
+    var dropRecords = new DropRecords(topology.name(), application);
+    drops = new DropTopic(dropRecords, topology.graph(), working, access, threads);
     store = threads.onWorker(() -> opener.open(application));
     working.when(
         store,
@@ -148,6 +152,7 @@ public final class Instance {
             new Readers(working, access),
             new Readers(working, access),
             new Committer(working, commits, options.commitEveryMs(), warnings),
+            drops,
             new Calls(working, threads),
             new CommittedInputs(working, access, topics, warnings),
             new BacklogChecks(working, access, topics),

@@ -22,6 +22,7 @@ record Parts(
     Readers inputs,
     Readers changelogs,
     Committer committer,
+    DropTopic drops,
     Calls calls,
     CommittedInputs committed,
     BacklogChecks backlog,

@@ -1,16 +1,23 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Reading;
 import io.gofka.streams.task.Fetched;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Shares one {@link Reading}: each partition has its own reader. */
 final class Readers implements Reading.Listener {
+  private static final long AFTER_GAP_MS = 1_000;
+
   interface Reader {
     void onFetched(Fetched answer);
 
@@ -44,6 +51,49 @@ final class Readers implements Reading.Listener {
           readers.remove(partition);
           paused.remove(partition);
           reading.remove(partition);
+        });
+  }
+
+  /**
+   * Reads all that any transaction has written to a partition so far, and so waits for those that
+   * are open.
+   *
+   * @param empty makes what collects the records; after a gap, the reading begins anew
+   */
+  <T> void readAll(
+      TopicPartition partition,
+      Scope during,
+      Supplier<T> empty,
+      BiConsumer<T, StoredRecord> add,
+      Consumer<T> next) {
+    during.ask(
+        () -> access.ends(List.of(partition)),
+        ends -> {
+          ClusterAccess.LogEnds log = ends.get(partition);
+          T all = empty.get();
+          if (log.logStartOffset() == log.highWatermark()) {
+            next.accept(all);
+            return;
+          }
+          Scope toEnd = during.inner();
+          Reader reader =
+              new Reader() {
+                @Override
+                public void onFetched(Fetched answer) {
+                  answer.records().forEach(record -> add.accept(all, record));
+                  if (answer.position() >= log.highWatermark()) {
+                    toEnd.end();
+                    next.accept(all);
+                  }
+                }
+
+                @Override
+                public void onOutOfRange(long offset) {
+                  toEnd.end();
+                  during.later(AFTER_GAP_MS, () -> readAll(partition, during, empty, add, next));
+                }
+              };
+          add(partition, log.logStartOffset(), reader, toEnd);
         });
   }
 

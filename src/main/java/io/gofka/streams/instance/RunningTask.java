@@ -1,5 +1,6 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.query.Question;
 import io.gofka.streams.state.Store;
@@ -54,6 +55,7 @@ final class RunningTask {
   private final Consumer<Throwable> onEarlyFailure;
   private final Workers.Lane lane;
   private final Alarm alarm;
+  private final DropTopic.Writer drops;
   private final Set<TopicPartition> changelogs;
   private final List<TopicPartition> partitions;
   private final List<TaskInput> inputs = new ArrayList<>();
@@ -105,6 +107,7 @@ final class RunningTask {
     this.onEarlyFailure = onEarlyFailure;
     this.lane = parts.workers().laneOf(id);
     this.alarm = new Alarm(scope, this::wake);
+    this.drops = parts.drops().new Writer(inputs.get(0), scope);
     this.sealedAtMs = scope.now().nowMs();
   }
 
@@ -173,6 +176,11 @@ final class RunningTask {
     return finished.future();
   }
 
+  /** For the transaction of its sealed batch. */
+  List<EncodedRecord> dropRecords() {
+    return drops.recordsFor(sealed.drops());
+  }
+
   void onCommitted(Map<TopicPartition, Long> lastOffsets) {
     if (scope.hasEnded()) {
       return;
@@ -239,7 +247,8 @@ final class RunningTask {
             isToSeal,
             isLast || parts.isPaused().getAsBoolean() ? 0 : parts.committer().roomBytes(this));
     boolean isCommitDue =
-        !changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS;
+        (!changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS)
+            || drops.isCommitDue();
     events = new ArrayList<>();
     isWoken = false;
     inputs.forEach(TaskInput::onTurnBegun);

@@ -3,7 +3,6 @@ package io.gofka.streams.instance;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
-import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.status.AppVersion;
@@ -11,7 +10,6 @@ import io.gofka.streams.status.Application;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StatusReader;
 import io.gofka.streams.status.StatusRecords;
-import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
@@ -25,8 +23,6 @@ import java.util.function.Supplier;
 
 /** The instance's side of {@code APP.streams}. */
 final class StatusTopic {
-  private static final long AFTER_GAP_MS = 1_000;
-
   private final String name;
   private final Scope scope;
   private final ClusterAccess access;
@@ -60,36 +56,12 @@ final class StatusTopic {
 
   /** Reads the whole topic. Only one such reading may run at a time. */
   void read(Scope during, Consumer<Application> next) {
-    during.ask(
-        () -> access.ends(List.of(partition)),
-        ends -> {
-          LogEnds log = ends.get(partition);
-          Scope reading = during.inner();
-          StatusReader reader = new StatusReader(name);
-          Readers.Reader toEnd =
-              new Readers.Reader() {
-                @Override
-                public void onFetched(Fetched answer) {
-                  answer.records().forEach(record -> reader.add(record.key(), record.value()));
-                  if (answer.position() >= log.highWatermark()) {
-                    reading.end();
-                    next.accept(reader.application());
-                  }
-                }
-
-                @Override
-                public void onOutOfRange(long offset) {
-                  reading.end();
-                  during.later(AFTER_GAP_MS, () -> read(during, next));
-                }
-              };
-          if (log.logStartOffset() == log.highWatermark()) {
-            reading.end();
-            next.accept(reader.application());
-          } else {
-            readers.add(partition, log.logStartOffset(), toEnd, reading);
-          }
-        });
+    readers.readAll(
+        partition,
+        during,
+        () -> new StatusReader(name),
+        (reader, record) -> reader.add(record.key(), record.value()),
+        reader -> next.accept(reader.application()));
   }
 
   private void onRead(Application application, Consumer<Application> next) {

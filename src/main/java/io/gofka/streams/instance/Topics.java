@@ -6,6 +6,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
+import io.gofka.streams.status.StatusRecords;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Fill;
 import io.gofka.streams.topology.Graph;
@@ -106,6 +107,7 @@ final class Topics {
     Set<String> ofAllVersions = new TreeSet<>(topology.graph().internalTopics());
     Stream.concat(application.names().stream(), topology.graph().names().stream())
         .forEach(name -> ofAllVersions.addAll(topicsOf(name)));
+    ofAllVersions.add(InternalTopics.dropCounts(topology.name()));
     List<Graph> versions = application.versions().stream().map(AppVersion::graph).toList();
     describeUntilStable(
         ofAllVersions,
@@ -120,6 +122,7 @@ final class Topics {
   private void addVersion(Application application, List<Fill> fills, Runnable next) {
     Layout planned = layOut();
     Map<String, Integer> own = new LinkedHashMap<>();
+    own.put(InternalTopics.dropCounts(topology.name()), 1);
     topology.graph().internalTopics().forEach(topic -> own.put(topic, planned.partitions(topic)));
     fills.forEach(fill -> own.put(fill.changelog(), planned.tasksWith(fill.node())));
     for (String name : fills.stream().map(Fill::name).distinct().toList()) {
@@ -233,10 +236,16 @@ final class Topics {
       return;
     }
     String last = topics.get(topics.size() - 1);
-    Map<String, String> settings = InternalTopics.isChangelog(last) ? CHANGELOG : REPARTITION;
     scope.ask(
-        () -> access.create(last, partitions.get(last), settings),
+        () -> access.create(last, partitions.get(last), settingsOf(last)),
         created -> create(topics.subList(0, topics.size() - 1), partitions, next));
+  }
+
+  private Map<String, String> settingsOf(String topic) {
+    if (topic.equals(InternalTopics.dropCounts(topology.name()))) {
+      return StatusRecords.TOPIC_SETTINGS;
+    }
+    return InternalTopics.isChangelog(topic) ? CHANGELOG : REPARTITION;
   }
 
   private Layout layOut() {

@@ -3,12 +3,14 @@ package io.gofka.streams.instance;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.Question;
+import io.gofka.streams.task.Drops;
 import io.gofka.streams.task.Now;
 import io.gofka.streams.task.SealedBatch;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
 import io.gofka.streams.task.TaskStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,7 +27,10 @@ record Turn(
   /** Between two looks at the clock. It begins with one, since a function may be slow. */
   private static final int MAX_STEPS = 64;
 
-  record Sealed(SealedBatch batch, long bytes, Now at) {}
+  /**
+   * @param drops {@link Task#drops} at the end of the batch
+   */
+  record Sealed(SealedBatch batch, long bytes, Now at, Map<Integer, Drops> drops) {}
 
   /**
    * @param answerable for each question; not while it has to wait for the sealed batch
@@ -59,7 +64,7 @@ record Turn(
     Optional<Sealed> sealed = Optional.empty();
     if (isToSeal && task.canSeal()) {
       long bytes = task.batchBytes();
-      sealed = Optional.of(new Sealed(task.seal(now), bytes, now));
+      sealed = Optional.of(new Sealed(task.seal(now), bytes, now, task.drops()));
     }
     return new Outcome(
         answerable,

@@ -2,9 +2,6 @@ package io.gofka.streams.operator;
 
 import io.gofka.streams.state.EntryKind;
 import io.gofka.streams.state.TimedKey;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 
 /** Windows whose limits don't depend on records: tumbling, hopping and daily ones. */
@@ -17,21 +14,17 @@ final class FixedWindows<K, V, A> extends Windowing<K, V, A> {
   boolean add(byte[] key, Element<K, V> record) {
     long timestampMs = record.timestampMs();
     if (shape.zone().isPresent()) {
-      ZoneId zone = shape.zone().get();
-      LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(timestampMs), zone);
-      return add(key, record, startOf(day, zone), startOf(day.plusDays(1), zone));
+      return add(key, record, shape.startOfDay(timestampMs, 0), shape.startOfDay(timestampMs, 1));
     }
     boolean isAdded = false;
-    long firstMs =
-        (Math.floorDiv(timestampMs - shape.sizeMs(), shape.everyMs()) + 1) * shape.everyMs();
+    long firstMs = shape.firstStartMs(timestampMs);
     for (long startMs = firstMs; startMs <= timestampMs; startMs += shape.everyMs()) {
       isAdded |= add(key, record, startMs, startMs + shape.sizeMs());
     }
+    if (isAdded && firstMs + shape.sizeMs() <= context.timeMs()) {
+      context.countLate(record); // The results of its earlier windows lack it.
+    }
     return isAdded;
-  }
-
-  private static long startOf(LocalDate day, ZoneId zone) {
-    return day.atStartOfDay(zone).toInstant().toEpochMilli();
   }
 
   private boolean add(byte[] key, Element<K, V> record, long startMs, long endMs) {

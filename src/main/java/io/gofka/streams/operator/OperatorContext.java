@@ -55,8 +55,8 @@ public interface OperatorContext {
 
   void countLate(Element<?, ?> record);
 
-  /** Counts a record as skipped for lack of a key. The operator's first such record is logged. */
-  void countWithoutKey();
+  /** Counts a row as skipped for lack of a group. The operator's first such row is logged. */
+  void countWithoutGroup();
 
   /** Whether a step may leave work for a later batch. False beside instances of release 0.2.0. */
   boolean mayDefer();
@@ -87,13 +87,11 @@ public interface OperatorContext {
   /** The timestamp of the wall clock. */
   long wallClockMs();
 
-  /** Whether a record has a key; one that hasn't is counted as skipped. */
-  default boolean hasKey(Element<?, ?> record) {
-    if (record.key() == null) {
-      countWithoutKey();
-    }
-    return record.key() != null;
-  }
+  /**
+   * Whether a record has a key. A record without a key is counted as skipped, or fails if the
+   * application requires keys.
+   */
+  boolean hasKey(Element<?, ?> record);
 
   /** Hands a record to {@code mapAsync}; its result comes to this operator's output. */
   <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function);

@@ -87,7 +87,7 @@ public final class Tables {
       Datum<G> from = groupOf.apply(update.before());
       Datum<G> to = groupOf.apply(update.after());
       if (to == null && update.after() != null) {
-        context.countWithoutKey();
+        context.countWithoutGroup();
       }
       if (to != null && context.givesUp()) {
         // A bad row must fail here, where the policy can still keep it out of the table.

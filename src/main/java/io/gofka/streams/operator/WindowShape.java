@@ -3,6 +3,8 @@ package io.gofka.streams.operator;
 import io.gofka.client.value.OwnTypes;
 import io.gofka.streams.Windows;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,6 +78,25 @@ public record WindowShape(Type type, long sizeMs, long everyMs, Optional<ZoneId>
   /** Whether aggregates are merged, and a window ends with its last record. */
   public boolean followsRecords() {
     return type == Type.SLIDING || type == Type.SESSION;
+  }
+
+  /** The last millisecond of the first window that a record with this timestamp can be in. */
+  public long onTimeUntilMs(long timestampMs) {
+    return switch (type) {
+      case HOPPING -> firstStartMs(timestampMs) + sizeMs - 1;
+      case DAILY -> startOfDay(timestampMs, 1) - 1;
+      case SLIDING, SESSION -> timestampMs;
+    };
+  }
+
+  /** Of the first hopping window with this timestamp. */
+  long firstStartMs(long timestampMs) {
+    return (Math.floorDiv(timestampMs - sizeMs, everyMs) + 1) * everyMs;
+  }
+
+  long startOfDay(long timestampMs, int daysLater) {
+    LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(timestampMs), zone.orElseThrow());
+    return day.plusDays(daysLater).atStartOfDay(zone.orElseThrow()).toInstant().toEpochMilli();
   }
 
   /** Without {@link #keep}, which may change while the state stays. */

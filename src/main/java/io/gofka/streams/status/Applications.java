@@ -11,7 +11,9 @@ import io.gofka.streams.topology.InternalTopics;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -66,7 +68,30 @@ public record Applications(Gofka kafka) {
 
   /** Adds the records from an offset on, and tells the offset behind them. */
   public Uni<Long> readInto(StatusReader reader, long offset) {
-    Topic<byte[], byte[]> topic = Topic.of(reader.topic(), Codec.bytes(), Codec.bytes());
+    return read(reader.topic(), offset, () -> !reader.isOtherTopic(), reader::add);
+  }
+
+  /** The same, up to the first transaction that is open. */
+  public Uni<Long> readInto(DropReader reader, long offset) {
+    return read(reader.topic(), offset, () -> true, reader::add);
+  }
+
+  /** What {@code APP.dropcounts} has. An application of release 0.3.0 has no such topic. */
+  public Uni<StoredDrops> drops(Application app) {
+    if (app.identity().isEmpty()) {
+      return Uni.createFrom().item(StoredDrops.NONE);
+    }
+    return ifThere(
+            Uni.createFrom()
+                .item(() -> new DropReader(new DropRecords(app.name(), app.identity().get())))
+                .call(reader -> readInto(reader, 0))
+                .map(DropReader::drops))
+        .map(found -> found.orElse(StoredDrops.NONE));
+  }
+
+  private Uni<Long> read(
+      String name, long offset, BooleanSupplier goesOn, BiConsumer<byte[], byte[]> reader) {
+    Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
     Position from = offset == 0 ? Position.earliest() : Position.offset(offset);
     return kafka
         .admin()
@@ -79,8 +104,8 @@ public record Applications(Gofka kafka) {
                     : kafka
                         .read(topic, 0, from, Position.offset(end))
                         .select()
-                        .first(record -> !reader.isOtherTopic())
-                        .invoke(record -> reader.add(record.key(), record.value()))
+                        .first(record -> goesOn.getAsBoolean())
+                        .invoke(record -> reader.accept(record.key(), record.value()))
                         .onItem()
                         .ignoreAsUni());
   }

@@ -99,8 +99,10 @@ public final class Reset implements Plan {
                         InternalTopics.withFill(app.name(), name).stream(),
                         InternalTopics.waitingOf(app.name(), name).stream()
                             .filter(used::contains)));
+    Stream<String> unnamed =
+        Stream.of(InternalTopics.queries(app.name()), InternalTopics.dropCounts(app.name()));
     return Stream.concat(
-            Stream.concat(named, Stream.of(InternalTopics.queries(app.name())))
+            Stream.concat(named, unnamed)
                 .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)
                 .distinct()
                 .sorted(

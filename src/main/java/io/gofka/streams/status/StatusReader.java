@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * it doesn't know, and tells which values it can't read. For one thread.
  */
 public final class StatusReader {
-  private static final int MAX_KEY_BYTES = 500;
+  static final int MAX_KEY_BYTES = 500;
   private static final int MAX_VALUE_BYTES = 1 << 20;
 
   // Of versions, and of reports. Beyond them, those that were written first are left out.
@@ -87,14 +87,20 @@ public final class StatusReader {
   }
 
   /** The last value of each key that has a prefix, in the order in which they were written. */
-  private static final class LastValues {
+  static final class LastValues {
     private final String prefix;
+    private final int maxKeys;
     private final Map<String, byte[]> values = new LinkedHashMap<>();
     private int bytes;
     private boolean hasLeftOut;
 
     LastValues(String prefix) {
+      this(prefix, MAX_KEYS);
+    }
+
+    LastValues(String prefix, int maxKeys) {
       this.prefix = prefix;
+      this.maxKeys = maxKeys;
     }
 
     void maybePut(String key, byte[] value) {
@@ -109,7 +115,7 @@ public final class StatusReader {
         bytes += kept.length;
       }
       Iterator<byte[]> oldest = values.values().iterator();
-      while (values.size() > MAX_KEYS || bytes > MAX_BYTES) {
+      while (values.size() > maxKeys || bytes > MAX_BYTES) {
         bytes -= oldest.next().length;
         oldest.remove();
         hasLeftOut = true;
@@ -120,7 +126,7 @@ public final class StatusReader {
       if (hasLeftOut) {
         unread.add(
             "%s…: there are more than %s, or more than %s bytes"
-                .formatted(prefix, MAX_KEYS, MAX_BYTES));
+                .formatted(prefix, maxKeys, MAX_BYTES));
       }
       List<T> all = new ArrayList<>();
       values.forEach(

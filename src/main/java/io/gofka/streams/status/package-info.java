@@ -7,7 +7,10 @@
  * io.gofka.streams.status.Application}. Any client may have written the topic: the reader bounds
  * sizes, counts and depth, and whoever shows a text of it must escape it.
  *
- * <p>{@link io.gofka.streams.status.Applications} reads the topic through a client. {@link
+ * <p>{@link io.gofka.streams.status.DropRecords} and {@link io.gofka.streams.status.DropReader} do
+ * the same for {@code APP.dropcounts}, which has the counts of late and skipped records.
+ *
+ * <p>{@link io.gofka.streams.status.Applications} reads the topics through a client. {@link
  * io.gofka.streams.status.Reset} deletes what it names.
  */
 package io.gofka.streams.status;

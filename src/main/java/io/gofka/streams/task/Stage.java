@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -66,6 +67,7 @@ final class Stage implements OperatorContext {
 
   private final TaskContext task;
   private final TimedState timedState;
+  private final GraceWatch graceWatch;
   private final PlacementCheck[] placementChecks;
   private final Operator<Object, Object> operator;
   private final List<Operator.Expiry> expiries;
@@ -88,12 +90,12 @@ final class Stage implements OperatorContext {
   private boolean hasCheckedKeyCodecs;
   private boolean hasWarnedOfMissingKey;
   private long records;
-  private long late;
 
   @SuppressWarnings("unchecked") // The description has checked the types.
   Stage(Node node, TaskContext task) {
     this.node = node;
     this.task = task;
+    this.graceWatch = new GraceWatch(node, task);
     this.placementChecks = PlacementCheck.open(node, task);
     this.calls = node.concurrency() > 0 ? new CallQueue(this, task) : null;
     this.marks =
@@ -152,6 +154,9 @@ final class Stage implements OperatorContext {
 
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
     checkPlacement(port, record);
+    if (node.countsLate() || (inputs.size() > 1 && !node.inputs().get(port).isLookup())) {
+      graceWatch.onRecord(port, record.timestampMs(), atTimeMs);
+    }
     DelayedLane lane = delayedAt(port);
     if (lane != null && (task.mayDefer || lane.hasBacklog()) && lane.add(record, atTimeMs)) {
       return;
@@ -314,7 +319,7 @@ final class Stage implements OperatorContext {
   }
 
   TaskStatus.Counts counts() {
-    return new TaskStatus.Counts(node.id(), records, late);
+    return new TaskStatus.Counts(node.id(), records, task.drops.late(node));
   }
 
   @Override
@@ -421,13 +426,13 @@ final class Stage implements OperatorContext {
             task.now().timestampMs()));
     if (marks != null) {
       marks.onWritten(partition);
+      graceWatch.onRecord(0, value.timestampMs(), timeMs);
     }
   }
 
   @Override
   public void countLate(Element<?, ?> record) {
-    late++;
-    task.journal.onUndo(() -> late--);
+    task.drops.countLate(node, task.now());
     task.warn(
         byClock ? TaskEffect.Subject.LATE_BY_CLOCK : TaskEffect.Subject.LATE,
         null,
@@ -479,21 +484,37 @@ final class Stage implements OperatorContext {
   }
 
   @Override
-  public void countWithoutKey() {
+  public boolean hasKey(Element<?, ?> record) {
+    if (record.key() != null) {
+      return true;
+    }
+    if (task.layout().topology().requiresKeys()) {
+      throw new GofkaException.BadData("the key is null, and app.requireKeys() is set", null);
+    }
+    skipWithoutKey(
+        "to make them dead letters, set app.requireKeys() and app.onFailure(FailurePolicy.deadLetter(…)); ");
+    return false;
+  }
+
+  @Override
+  public void countWithoutGroup() {
+    skipWithoutKey("");
+  }
+
+  private void skipWithoutKey(String otherRemedy) {
     countSkipped();
     if (!hasWarnedOfMissingKey) {
       hasWarnedOfMissingKey = true;
       task.effects.add(
           new TaskEffect.KeyMissing(
               node,
-              "Task %s: %s has a null key at %s, and skips the record. The status counts further such records. To keep them, give them a key; to drop them without this warning, filter them out first"
-                  .formatted(task.id, node, StepRunner.place(task.step))));
+              "Task %s: %s has a null key at %s, and skips the record. The status counts further such records. To keep them, give them a key; %sto drop them without this warning, filter them out first"
+                  .formatted(task.id, node, StepRunner.place(task.step), otherRemedy)));
     }
   }
 
   void countSkipped() {
-    task.skipped++;
-    task.journal.onUndo(() -> task.skipped--);
+    task.drops.countSkipped(node, task.now());
   }
 
   @Override

@@ -155,7 +155,8 @@ final class StepRunner {
 
   private boolean giveUp(Step step, Step.Failure failure) {
     Throwable cause = failure.cause();
-    String problem = problem(task.stage, step, cause);
+    Stage failed = task.stage;
+    String problem = problem(failed, step, cause);
     if (failure.next() == NextStep.STOP) {
       return stop(problem, cause);
     }
@@ -178,7 +179,7 @@ final class StepRunner {
         () ->
             "Task %s: %s. It is %s; the status counts further ones"
                 .formatted(task.id, problem, how));
-    task.skipped++;
+    failed.countSkipped();
     step.giveUp();
     return finish(step);
   }

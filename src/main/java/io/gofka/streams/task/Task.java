@@ -470,6 +470,11 @@ public final class Task {
     return state.isBeingCommitted(range) ? Optional.empty() : Optional.of(state.stored());
   }
 
+  /** Since it was opened, by the ids of the nodes. */
+  public Map<Integer, Drops> drops() {
+    return task.drops.snapshot();
+  }
+
   public TaskStatus status(long nowMs) {
     Optional<String> problem =
         steps
@@ -494,7 +499,7 @@ public final class Task {
         timeMs == Times.NONE ? Optional.empty() : Optional.of(Instant.ofEpochMilli(timeMs)),
         allInputs.stream().mapToLong(Input::processed).sum(),
         counts.stream().mapToLong(TaskStatus.Counts::late).sum(),
-        task.skipped,
+        task.drops.skipped(),
         problem,
         waits.current(nowMs),
         counts);

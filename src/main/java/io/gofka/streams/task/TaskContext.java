@@ -30,6 +30,7 @@ final class TaskContext {
   final TaskId id;
   final TaskSetup setup;
   final Journal journal = new Journal();
+  final DropCounts drops = new DropCounts(journal);
   final Output output;
 
   /** By the name of the changelog. */
@@ -40,7 +41,6 @@ final class TaskContext {
       new EnumMap<>(TaskEffect.Subject.class);
   private final boolean storesOrigins;
   private Now now;
-  long skipped;
 
   /** See {@link Task#setMayDefer}. */
   boolean mayDefer = true;

@@ -293,6 +293,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                   }
                 });
     node.deadlines = new Deadlines(graceMs, graceMs, false);
+    node.graceMs = graceMs;
     return sameRecords(node, true);
   }
 

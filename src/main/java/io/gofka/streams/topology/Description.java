@@ -55,6 +55,7 @@ public final class Description implements Streams {
   private final Set<String> topicsRead = new HashSet<>();
   private final Map<String, TopicUses> uses = new LinkedHashMap<>();
   private final Set<String> inputNames = new HashSet<>();
+  private boolean requiresKeys;
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
   private TimeSettings time = TimeSettings.DEFAULT;
   private Topology finished;
@@ -174,6 +175,13 @@ public final class Description implements Streams {
   }
 
   @Override
+  public Streams requireKeys() {
+    requireOpen();
+    requiresKeys = true;
+    return this;
+  }
+
+  @Override
   public Streams onFailure(FailurePolicy chosen) {
     requireOpen();
     policy = HandlerPolicy.of(chosen);
@@ -264,6 +272,7 @@ public final class Description implements Streams {
         List.copyOf(globalTables.values()),
         Map.copyOf(partitions),
         policy,
+        requiresKeys,
         time);
   }
 

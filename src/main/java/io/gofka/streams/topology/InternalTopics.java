@@ -20,6 +20,11 @@ public final class InternalTopics {
     return application + ".streams";
   }
 
+  /** The counts of late and skipped records. A reset deletes it, so its name is no common word. */
+  public static String dropCounts(String application) {
+    return application + ".dropcounts";
+  }
+
   public static String queries(String application) {
     return application + ".queries";
   }

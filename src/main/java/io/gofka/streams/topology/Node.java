@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /** One operator of the graph. It comes after all of its inputs, also across repartition topics. */
@@ -44,6 +45,10 @@ public final class Node {
   boolean endsTable;
   final List<Feed<?, ?>> feeds = new ArrayList<>();
   boolean isTimed;
+  long graceMs;
+
+  /** See {@link #onTimeUntilMs}; {@code null} where no record is late. */
+  LongUnaryOperator onTimeUntil;
 
   /** A timed node that sets none counts as having timers. */
   Deadlines deadlines = Deadlines.NONE;
@@ -108,6 +113,16 @@ public final class Node {
   /** Whether it keeps a table with a time to live. */
   public boolean expiresRows() {
     return expiresRows;
+  }
+
+  /** Whether it is a window, a join of streams or {@code sorted}. */
+  public boolean countsLate() {
+    return onTimeUntil != null;
+  }
+
+  /** If it {@link #countsLate}: up to this time, a record is treated as if it came in order. */
+  public long onTimeUntilMs(long timestampMs) {
+    return onTimeUntil.applyAsLong(timestampMs);
   }
 
   public boolean readsOrigin() {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /** Adds the operators that keep a stream's records or aggregates in state, under a claimed name. */
 final class StatefulNodes<K, V> {
@@ -56,6 +57,7 @@ final class StatefulNodes<K, V> {
     node.state = app.state(name, StateFormat.TIMED);
     node.keyCodec = keyCodec;
     node.isTimed = true;
+    node.onTimeUntil = deadlines.hasTimers() ? null : LongUnaryOperator.identity();
     return node;
   }
 
@@ -109,11 +111,9 @@ final class StatefulNodes<K, V> {
     var state =
         new WindowState<>(
             app.state(name, StateFormat.TIMED).changelog(), shape, keyCodec, aggregator);
-    return new DescribedWindows<>(
-        app,
-        timed(name, Deadlines.of(shape), stream.add(call + ", " + shape, state::operator)),
-        state,
-        stream.codec);
+    Node node = timed(name, Deadlines.of(shape), stream.add(call + ", " + shape, state::operator));
+    node.onTimeUntil = shape::onTimeUntilMs;
+    return new DescribedWindows<>(app, node, state, stream.codec);
   }
 
   <T, R> KeyedStream<K, R> join(

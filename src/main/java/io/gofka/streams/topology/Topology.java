@@ -23,6 +23,7 @@ public final class Topology {
   private final List<TypedTopic<?, ?>> globalTables;
   private final Map<String, Integer> wantedPartitions;
   private final HandlerPolicy policy;
+  private final boolean requiresKeys;
   private final TimeSettings time;
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
@@ -32,6 +33,7 @@ public final class Topology {
   private final Set<Node> needingTime = new HashSet<>();
   private final JoinPlan joins;
   private final Placement placement;
+  private final Graces graces;
 
   Topology(
       String name,
@@ -40,6 +42,7 @@ public final class Topology {
       List<TypedTopic<?, ?>> globalTables,
       Map<String, Integer> wantedPartitions,
       HandlerPolicy policy,
+      boolean requiresKeys,
       TimeSettings time) {
     this.name = name;
     this.nodes = nodes;
@@ -47,6 +50,7 @@ public final class Topology {
     this.globalTables = globalTables;
     this.wantedPartitions = wantedPartitions;
     this.policy = policy;
+    this.requiresKeys = requiresKeys;
     this.time = time;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
@@ -67,6 +71,7 @@ public final class Topology {
     nodes.forEach(node -> node.writesTo().ifPresent(topic -> writers.put(topic, node)));
     findCopartitioned();
     findNodesThatNeedTime();
+    this.graces = new Graces(this);
     this.placement = new Placement(this);
     this.joins = new JoinPlan(this);
     sources().stream().filter(Source::isInternal).forEach(this::addWaitingState);
@@ -78,6 +83,10 @@ public final class Topology {
         joins.needsState(reader(source))
             ? new StateSpec(state, InternalTopics.changelog(name, state), StateFormat.TIMED)
             : null;
+  }
+
+  public Graces graces() {
+    return graces;
   }
 
   public Placement placement() {
@@ -135,6 +144,11 @@ public final class Topology {
 
   public HandlerPolicy policy() {
     return policy;
+  }
+
+  /** See {@link io.gofka.streams.Streams#requireKeys}. */
+  public boolean requiresKeys() {
+    return requiresKeys;
   }
 
   public TimeSettings time() {

@@ -6,6 +6,8 @@ import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.Reporter;
+import io.gofka.streams.status.StoredDrops;
+import io.gofka.streams.task.Drops;
 import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  * @param silent instances that have died, or can't write their reports
  * @param tasks in the order of the graph, each before its standbys
  * @param operators by the id of their vertex; of the instances that run {@code version}
+ * @param dropped of all instances, also of those that have stopped
  * @param notes what is missing from the figures, as sentences
  */
 public record Summary(
@@ -35,6 +39,7 @@ public record Summary(
     List<Instance> silent,
     List<TaskRow> tasks,
     Map<Integer, InstanceReport.Operator> operators,
+    List<Dropped> dropped,
     Optional<TimeHolder> holder,
     List<String> notes) {
   private static final long SILENT_AFTER_MS = 4 * Reporter.REPORT_EVERY_MS;
@@ -83,7 +88,7 @@ public record Summary(
    *     that one that has died is gone as soon as the group has noticed
    * @param timestampMs the wall clock
    */
-  public static Summary of(Application app, int members, long timestampMs) {
+  public static Summary of(Application app, StoredDrops drops, int members, long timestampMs) {
     List<InstanceReport> recent =
         app.reports().stream()
             .filter(
@@ -120,10 +125,11 @@ public record Summary(
         instances(recent.subList(running.size(), recent.size()), timestampMs),
         tasks,
         operators,
+        Dropped.of(drops, version, timestampMs),
         running.isEmpty()
             ? Optional.empty()
             : version.flatMap(shown -> TimeHolder.find(shown, tasks, operators)),
-        notes(app, version, members - running.size(), running.size() - ofVersion.size()));
+        notes(app, drops, version, members - running.size(), running.size() - ofVersion.size()));
   }
 
   private static List<Instance> instances(List<InstanceReport> reports, long timestampMs) {
@@ -175,7 +181,11 @@ public record Summary(
   }
 
   private static List<String> notes(
-      Application app, Optional<AppVersion> version, int withoutReport, int ofOtherVersions) {
+      Application app,
+      StoredDrops drops,
+      Optional<AppVersion> version,
+      int withoutReport,
+      int ofOtherVersions) {
     List<String> notes = new ArrayList<>();
     if (withoutReport > 0) {
       notes.add(
@@ -203,7 +213,43 @@ public record Summary(
               + unread.get(0)
               + ".");
     }
+    drops
+        .problem()
+        .map(why -> why.endsWith(".") ? why : why + ".")
+        .ifPresent(why -> notes.add("Counts of late and skipped records may be missing: " + why));
     return notes;
+  }
+
+  /**
+   * The total, or what the running tasks report if that is more: release 0.3.0 stores no counts.
+   */
+  public long late() {
+    return Math.max(stored(Drops::late), reported(InstanceReport.Task::late));
+  }
+
+  /** As {@link #late()}. */
+  public long skipped() {
+    return Math.max(stored(Drops::skipped), reported(InstanceReport.Task::skipped));
+  }
+
+  /** As {@link #late()}, of one operator. */
+  public long lateAt(int vertex) {
+    return Math.max(
+        dropped.stream()
+            .takeWhile(row -> row.vertex().isPresent())
+            .filter(row -> row.vertex().equals(Optional.of(vertex)))
+            .mapToLong(row -> row.drops().late())
+            .sum(),
+        operators.containsKey(vertex) ? operators.get(vertex).late() : 0);
+  }
+
+  private long stored(ToLongFunction<Drops> figure) {
+    return dropped.stream().map(Dropped::drops).mapToLong(figure).sum();
+  }
+
+  /** The sum over the running tasks. */
+  public long reported(ToLongFunction<InstanceReport.Task> figure) {
+    return activeTasks().flatMap(task -> task.report().stream()).mapToLong(figure).sum();
   }
 
   /** Without standbys. */

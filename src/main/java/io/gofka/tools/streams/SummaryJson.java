@@ -1,5 +1,6 @@
 package io.gofka.tools.streams;
 
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.ReportJson;
@@ -26,6 +27,7 @@ public final class SummaryJson {
             .put("summary", app.headline())
             .put("instances", array(app.running(), SummaryJson::of))
             .put("silentInstances", array(app.silent(), SummaryJson::of))
+            .put("dropped", array(app.dropped(), SummaryJson::of))
             .put("notes", new JsonArray(app.notes()));
     app.version().ifPresent(version -> json.put("version", version.hash()));
     app.holder()
@@ -62,6 +64,20 @@ public final class SummaryJson {
         "id", instance.id(), "version", instance.version(), "reportAgeMs", instance.ageMs());
   }
 
+  private static JsonObject of(Dropped row) {
+    JsonObject json =
+        new JsonObject()
+            .put("operator", row.operator())
+            .put("late", row.drops().late())
+            .put("skipped", row.drops().skipped())
+            .put("lastTimestampMs", row.drops().lastMs())
+            .put("lastAgeMs", row.ageMs());
+    row.vertex().ifPresent(id -> json.put("id", id));
+    row.enoughGraceMs()
+        .ifPresent(ms -> json.put("enoughGraceMs", ms).put("enoughGrace", Times.text(ms)));
+    return json;
+  }
+
   private static JsonArray subtopologies(Summary app, AppVersion version) {
     Map<Integer, List<Graph.Vertex>> byPart =
         version.graph().vertices().stream()
@@ -90,6 +106,10 @@ public final class SummaryJson {
     }
     if (!vertex.changelog().isEmpty()) {
       json.put("changelog", vertex.changelog());
+    }
+    long late = app.lateAt(vertex.id());
+    if (late > 0) {
+      json.put("totalLate", late);
     }
     InstanceReport.Operator counts = app.operators().get(vertex.id());
     return counts == null

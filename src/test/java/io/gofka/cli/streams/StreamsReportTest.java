@@ -8,10 +8,14 @@ import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.InstanceReport.Operator;
 import io.gofka.streams.status.Shop;
+import io.gofka.streams.status.StoredDrops;
+import io.gofka.streams.task.Drops;
 import io.gofka.streams.topology.TaskId;
+import io.gofka.tools.streams.Summary;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +48,51 @@ class StreamsReportTest {
         new PrintWriter(text));
 
     assertTrue(text.toString().contains("The tasks have skipped 1,002 records"), text.toString());
+  }
+
+  @Test
+  void stoppedApplicationIsShownWithItsTotalsAndTheGraceRoundedUp() {
+    var first =
+        Map.of(
+            "aggregate hourly", new Drops(1_000, 0, Shop.NOW_MS - 90_000, 6_000),
+            "keyBy by-customer", new Drops(0, 3, Shop.NOW_MS - 5_000, 0),
+            "aggregate\nold", new Drops(1, 0, Shop.NOW_MS - 7_200_000, 7_200_001));
+    var second =
+        Map.of(
+            "aggregate hourly", new Drops(2, 0, Shop.NOW_MS - 600_000, 130_000),
+            "sorted never-late", new Drops(0, 0, 0, 9_000));
+    var drops =
+        new StoredDrops(
+            List.of(new StoredDrops.Opening("a", first), new StoredDrops.Opening("b", second)),
+            Optional.empty());
+    Summary app = Summary.of(Shop.readerOf().application(), drops, 0, Shop.NOW_MS);
+    StringWriter text = new StringWriter();
+
+    StreamsReport.printList(List.of(app), new PrintWriter(text));
+    StreamsReport.print(app, new PrintWriter(text));
+
+    assertEquals(
+        """
+        APPLICATION  INSTANCES  TASKS  LAG   LATE  STATE
+        shop                 0      4    -  1,003  stopped
+        shop: no instance runs, 4 tasks
+        The tasks have skipped 3 records, for lack of a key or a value, or by the failure policy.
+
+        OPERATOR                         RECORDS   LATE
+        orders (2 partitions)
+          grace 5s, keyBy by-customer
+        by-customer (2 partitions)
+          aggregate hourly, tumbling 1h           1,002
+            results, map, to totals
+
+        Late and skipped records since the first start or the last reset:
+        OPERATOR                             LATE  SKIPPED  LAST            ENOUGH GRACE
+        keyBy by-customer                       0        3  5 s ago         -
+        aggregate hourly                    1,002        0  1 min 30 s ago  3m
+        aggregate\\u000aold (other version)      1        0  2 h ago         3h
+        With that grace on each stream before the operator, no record would have been late.
+        """,
+        text.toString());
   }
 
   @Test

@@ -160,13 +160,13 @@ class OperatorsTest {
   }
 
   @Test
-  void recordIsLateOnlyWhenAllItsHoppingWindowsHaveClosed() {
+  void recordGoesToLateOnlyWhenAllItsHoppingWindowsHaveClosed() {
     writeResultsAndLate(Windows.hopping(ofMillis(20), ofMillis(10)));
 
     assertEquals("k=late:b@109", send(IN, "k=null@120 k=a@110 k=b@109"));
     assertEquals("", send(IN, "k=null@129"));
     assertEquals("k=110..130:a@129", send(IN, "k=null@130"));
-    assertEquals(1, status().late());
+    assertEquals(2, status().late(), "also the record that has missed only one window");
   }
 
   @Test

@@ -36,6 +36,7 @@ final class Run {
   Shop.Version version = Shop.Version.FIRST;
 
   private final Map<SimulatedProcess, Shop> shops = new HashMap<>();
+  private final CommittedDrops drops = new CommittedDrops(Shop.NAME);
   private Outputs outputs;
 
   Run(long seed, int maxPartitions) {
@@ -47,6 +48,7 @@ final class Run {
   }
 
   private void onCommitted(StoredRecord record) {
+    drops.onCommitted(record);
     if (outputs != null) {
       outputs.onCommitted(record);
     }
@@ -74,6 +76,8 @@ final class Run {
               what -> {
                 throw new Violation("closing changes no output", what);
               });
+      drops.requireLate("aggregate per-account", Shop.ACCOUNT_LATE.name());
+      drops.requireLate("aggregate per-customer", Shop.CUSTOMER_LATE.name());
       return world.hash();
     } finally {
       if (world.tracing()) {

@@ -85,6 +85,6 @@ public final class Shop {
     for (InstanceReport report : reports) {
       add(reader, RECORDS.report(report));
     }
-    return Summary.of(reader.application(), members, NOW_MS);
+    return Summary.of(reader.application(), StoredDrops.NONE, members, NOW_MS);
   }
 }

@@ -140,6 +140,7 @@ class StatusReaderTest {
     assertEquals(
         List.of(
             "shop.by-customer.repartition",
+            "shop.dropcounts",
             "shop.queries",
             "shop.hourly.changelog",
             "shop.old.changelog",

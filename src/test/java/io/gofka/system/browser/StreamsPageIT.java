@@ -11,10 +11,12 @@ import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Windows;
 import io.gofka.system.clients.StreamsApplication;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.TestFolders;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
@@ -57,6 +59,39 @@ class StreamsPageIT {
       running.close();
       BROWSER.seeNot("holds time back");
     }
+  }
+
+  @Test
+  void stoppedApplicationShowsItsLateAndSkippedRecords() {
+    Topic<String, String> visits = Topic.ofStrings("visits");
+    Streams app = Streams.named("site").idleAfter(Duration.ofDays(36_500));
+    app.stream(visits)
+        .grace(Duration.ofSeconds(5))
+        .aggregate("hourly", Windows.tumbling(Duration.ofHours(1)), Aggregate.count());
+    Instant hour = Instant.parse("2020-01-01T10:00:00Z");
+    try (Gofka kafka = Gofka.connect(NODE.bootstrap())) {
+      kafka.admin().ensureTopic(visits.name(), 1).await().atMost(LIMIT);
+      kafka.send(visits.record("ann", "/").timestamp(hour.plusSeconds(200))).await().atMost(LIMIT);
+      kafka.send(visits.record("bob", "/").timestamp(hour.minusSeconds(1))).await().atMost(LIMIT);
+      kafka.send(visits.tombstone("ann").timestamp(hour)).await().atMost(LIMIT);
+      RunningStreams running = app.on(kafka).start();
+      Await.until(
+          "all is read",
+          () -> running.status().tasks().stream().anyMatch(task -> task.processed() == 3));
+      running.close();
+    }
+
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/site");
+
+    BROWSER.see("site: no instance runs");
+    BROWSER.see("Late and skipped records");
+    assertEquals(
+        "visits|–|1|–, aggregate hourly|1|–|4m",
+        BROWSER.run(
+            """
+            return [...document.querySelectorAll('.dropped tbody tr')]
+              .map(row => [...row.cells].slice(0, 4).map(cell => cell.textContent).join('|')).join(', ');
+            """));
   }
 
   @Test

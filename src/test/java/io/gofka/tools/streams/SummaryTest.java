@@ -14,6 +14,7 @@ import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.Shop;
+import io.gofka.streams.status.StoredDrops;
 import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
@@ -104,8 +105,8 @@ class SummaryTest {
     AppVersion newer = Shop.version("other");
     Application app =
         Shop.readerOf(RECORDS.version(newer, NOW_MS), RECORDS.report(report("a", 0))).application();
-    assertEquals(Optional.of(Shop.VERSION), Summary.of(app, 1, NOW_MS).version());
-    assertEquals(Optional.of(newer), Summary.of(app, 0, NOW_MS).version());
+    assertEquals(Optional.of(Shop.VERSION), Summary.of(app, StoredDrops.NONE, 1, NOW_MS).version());
+    assertEquals(Optional.of(newer), Summary.of(app, StoredDrops.NONE, 0, NOW_MS).version());
   }
 
   @Test

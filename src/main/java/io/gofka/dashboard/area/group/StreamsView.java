@@ -24,7 +24,8 @@ import java.util.UUID;
 
 /**
  * The application of Gofka Streams that a group belongs to. Each look reads what is new in {@code
- * APP.streams}, as the caller, and shows what the looks before have brought.
+ * APP.streams} and {@code APP.dropcounts}, as the caller, and shows what the looks before have
+ * brought.
  *
  * <p>{@code {failure}}, or nothing if the group is no application, or a {@link SummaryJson} with
  * {@code {rows, page, pages}} and one page of tasks: those that need attention first.
@@ -37,6 +38,7 @@ final class StreamsView implements View {
   private final int page;
   private final Caller caller;
   private final boolean withProblems;
+  private final FollowedDrops drops;
 
   private Optional<UUID> topicId = Optional.empty();
   private StatusReader reader;
@@ -56,6 +58,7 @@ final class StreamsView implements View {
     this.page = page;
     this.caller = caller;
     this.withProblems = withProblems;
+    this.drops = new FollowedDrops(context, caller);
   }
 
   @Override
@@ -101,6 +104,11 @@ final class StreamsView implements View {
                     : context
                         .vertx()
                         .executeBlocking(() -> Optional.of(reader.application()), false))
+        .compose(
+            found ->
+                found.isEmpty()
+                    ? Future.succeededFuture(found)
+                    : drops.readOn(found.get()).map(found))
         .onComplete(
             result -> {
               isReading = false;
@@ -125,6 +133,7 @@ final class StreamsView implements View {
     Summary summary =
         Summary.of(
             app,
+            drops.drops(),
             context.lags().of(name).map(GroupLag::members).orElse(0),
             context.cluster().nowMs());
     Optional<TaskRow> holder =

@@ -17,13 +17,15 @@ import java.util.function.UnaryOperator;
  *
  * @param codec empty when the aggregate is one of the values, and has their codec
  * @param first makes the aggregate of one value
+ * @param neverDeletes its functions are known never to return {@code null}
  */
 public record Aggregator<V, A>(
     Optional<Codec<A>> codec,
     Function<V, A> first,
     BiFunction<A, ? super V, A> add,
     Optional<BinaryOperator<A>> merge,
-    Optional<BiFunction<A, ? super V, A>> remove)
+    Optional<BiFunction<A, ? super V, A>> remove,
+    boolean neverDeletes)
     implements Aggregate<V, A> {
 
   public static <V, A> Aggregator<V, A> of(Aggregate<V, A> aggregate) {
@@ -41,15 +43,19 @@ public record Aggregator<V, A>(
         value -> add.apply(empty.get(), value),
         Objects.requireNonNull(add, "add"),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public static <V> Aggregator<V, Long> sum(ToLongFunction<? super V> amount) {
     Objects.requireNonNull(amount, "amount");
-    return Aggregator.<V, Long>of(
-            Codec.int64(), () -> 0L, (sum, value) -> Math.addExact(sum, amount.applyAsLong(value)))
-        .mergedBy(Math::addExact)
-        .reversedBy((sum, value) -> Math.subtractExact(sum, amount.applyAsLong(value)));
+    return new Aggregator<V, Long>(
+        Optional.of(Codec.int64()),
+        amount::applyAsLong,
+        (sum, value) -> Math.addExact(sum, amount.applyAsLong(value)),
+        Optional.of(Math::addExact),
+        Optional.of((Long sum, V value) -> Math.subtractExact(sum, amount.applyAsLong(value))),
+        true);
   }
 
   public static <V> Aggregator<V, V> reduce(BinaryOperator<V> combine) {
@@ -58,17 +64,18 @@ public record Aggregator<V, A>(
         value -> value,
         Objects.requireNonNull(combine, "combine"),
         Optional.of(combine),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public Aggregator<V, A> mergedBy(BinaryOperator<A> function) {
     return new Aggregator<>(
-        codec, first, add, Optional.of(Objects.requireNonNull(function, "merge")), remove);
+        codec, first, add, Optional.of(Objects.requireNonNull(function, "merge")), remove, false);
   }
 
   public Aggregator<V, A> reversedBy(BiFunction<A, ? super V, A> function) {
     return new Aggregator<>(
-        codec, first, add, merge, Optional.of(Objects.requireNonNull(function, "remove")));
+        codec, first, add, merge, Optional.of(Objects.requireNonNull(function, "remove")), false);
   }
 
   /** With the codec of the values, unless it has its own. */
@@ -76,11 +83,12 @@ public record Aggregator<V, A>(
   public Aggregator<V, A> storedLike(Supplier<Codec<V>> values) {
     return codec.isPresent()
         ? this
-        : new Aggregator<>(Optional.of((Codec<A>) values.get()), first, add, merge, remove);
+        : new Aggregator<>(
+            Optional.of((Codec<A>) values.get()), first, add, merge, remove, neverDeletes);
   }
 
   public Aggregator<V, A> withCodec(UnaryOperator<Codec<A>> change) {
-    return new Aggregator<>(codec.map(change), first, add, merge, remove);
+    return new Aggregator<>(codec.map(change), first, add, merge, remove, neverDeletes);
   }
 
   /** {@code null} for {@code null}. */

@@ -294,7 +294,7 @@ public record DescribedTable<K, V>(
         topic.topic().key(),
         aggregator.codec().orElseThrow(),
         hasGrace,
-        (context, table) -> new GroupAggregates<>(context, table, aggregator));
+        (context, table) -> new GroupAggregates<>(as, context, table, aggregator));
   }
 
   @Override

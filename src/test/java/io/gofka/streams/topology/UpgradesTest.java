@@ -61,6 +61,29 @@ class UpgradesTest {
     return driver.take(OUT).stream().map(StreamRecord::value).toList();
   }
 
+  private static Streams grouping(String name, Function<String, String> group) {
+    return version(
+        app ->
+            app.onFailure(FailurePolicy.skip().retries(0))
+                .table(A)
+                .aggregateBy(name, group, TEXT, Aggregate.count())
+                .mapWithKey((key, count) -> key + "=" + count, TEXT)
+                .to(OUT));
+  }
+
+  @Test
+  void aggregateByThatGroupsOldRowsDifferentlyStopsUntilItIsRenamed() {
+    var driver = TestDriver.start(grouping("x", row -> row), NOW);
+    driver.send(A.record("k", "a"));
+    driver.restart(grouping("x", row -> row + row));
+
+    var stop = assertThrows(StoreException.class, () -> driver.send(A.record("k", "b")));
+    assertTrue(stop.getMessage().contains("Give it a new name"), stop.getMessage());
+    values(driver);
+    driver.restart(grouping("y", row -> row + row));
+    assertEquals(List.of("bb=1"), values(driver));
+  }
+
   private static Streams windows(Duration grace, Windows windows) {
     return version(
         app -> {

@@ -22,7 +22,8 @@ import java.util.TreeSet;
  *
  * <ol>
  *   <li>Of subtopologies that share an input or a state, only that of the version started last
- *       runs, and only on members that have it.
+ *       runs, and only on members that have it. If records wait in it for a join, the members must
+ *       also have the same queues of joins.
  *   <li>Each subtopology is spread in proportion to {@code parallelism}, with the fewest moves.
  *   <li>A task with state stays with its owner until its target has caught up. Without an owner, it
  *       goes to the best copy first.

@@ -27,7 +27,7 @@ final class Group {
     final Joined joined;
     final Subscription told;
 
-    /** The indexes of its subtopologies. */
+    /** The indexes of its subtopologies, except those that run with other joins. */
     final Map<Shape, Integer> numbers = new HashMap<>();
 
     final List<Task> active = new ArrayList<>();
@@ -41,6 +41,10 @@ final class Group {
       for (int i = 0; i < told.subtopologies().size(); i++) {
         numbers.put(told.subtopologies().get(i), i);
       }
+    }
+
+    Optional<Integer> joinsOf(Shape shape) {
+      return Optional.ofNullable(numbers.get(shape)).flatMap(told::joinsOf);
     }
 
     String id() {
@@ -59,8 +63,12 @@ final class Group {
     final List<Instance> instances = new ArrayList<>();
     final List<Task> tasks = new ArrayList<>();
 
-    Part(Shape shape) {
+    /** See {@link Subscription.Extension#joins}. */
+    private final Optional<Integer> joins;
+
+    Part(Shape shape, Optional<Integer> joins) {
       this.shape = shape;
+      this.joins = joins;
     }
 
     Optional<Task> task(int partition) {
@@ -124,7 +132,7 @@ final class Group {
   Group(List<Joined> members, List<Instance> instances, Map<String, Integer> partitions) {
     this.instances = instances;
     for (Instance instance : latestVersionFirst()) {
-      instance.told.subtopologies().forEach(shape -> maybeRun(shape, partitions));
+      instance.told.subtopologies().forEach(shape -> maybeRun(shape, instance, partitions));
     }
     instances.forEach(this::add);
     findOwners(members);
@@ -151,14 +159,14 @@ final class Group {
         .toList();
   }
 
-  private void maybeRun(Shape shape, Map<String, Integer> partitions) {
+  private void maybeRun(Shape shape, Instance latest, Map<String, Integer> partitions) {
     if (shape.inputs().isEmpty()
         || !partitions.keySet().containsAll(shape.inputs())
         || shape.inputs().stream().anyMatch(partsByInput::containsKey)
         || shape.changelogs().stream().anyMatch(partsByChangelog::containsKey)) {
       return;
     }
-    Part part = new Part(shape);
+    Part part = new Part(shape, latest.joinsOf(shape));
     parts.put(shape, part);
     shape.changelogs().forEach(changelog -> partsByChangelog.put(changelog, part));
     for (String input : shape.inputs()) {
@@ -174,6 +182,10 @@ final class Group {
 
   private void add(Instance instance) {
     for (Part part : parts.values()) {
+      Optional<Integer> joins = instance.joinsOf(part.shape);
+      if (joins.isPresent() && part.joins.isPresent() && !joins.equals(part.joins)) {
+        instance.numbers.remove(part.shape);
+      }
       if (instance.numbers.containsKey(part.shape)) {
         part.instances.add(instance);
       }
@@ -195,6 +207,7 @@ final class Group {
     List<Shape> shapes = instance.told.subtopologies();
     return number.subtopology() < shapes.size()
         ? Optional.ofNullable(parts.get(shapes.get(number.subtopology())))
+            .filter(part -> instance.numbers.containsKey(part.shape))
             .flatMap(part -> part.task(number.partition()))
         : Optional.empty();
   }

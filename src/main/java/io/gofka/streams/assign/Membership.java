@@ -1,5 +1,6 @@
 package io.gofka.streams.assign;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 
 import io.gofka.client.GofkaException;
@@ -10,6 +11,7 @@ import io.gofka.streams.assign.Subscription.Copy;
 import io.gofka.streams.assign.Subscription.Extension;
 import io.gofka.streams.assign.Subscription.Shape;
 import io.gofka.streams.assign.Subscription.TaskNumber;
+import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Source;
@@ -79,7 +81,15 @@ public final class Membership {
   }
 
   private Subscription subscription(Layout layout, List<Copy> copies) {
-    byte[] graph = (layout.topology().graph() + EXTENDED).getBytes(StandardCharsets.UTF_8);
+    JoinPlan plan = layout.topology().joins();
+    String queues = plan.delayed().stream().map(plan::nameOf).sorted().collect(joining(","));
+    byte[] graph = (layout.topology().graph() + EXTENDED + queues).getBytes(StandardCharsets.UTF_8);
+    // A join waits only for the queues that its own version has, also in other subtopologies.
+    List<Integer> joins =
+        layout.topology().subtopologies().stream()
+            .map(each -> each.nodes().stream().anyMatch(Node::keepsWaitingRecords))
+            .map(hasJoin -> hasJoin ? queues.hashCode() : 0)
+            .toList();
     return new Subscription(
         UUID.nameUUIDFromBytes(graph).getLeastSignificantBits(),
         startedAtMs,
@@ -88,7 +98,8 @@ public final class Membership {
         shapes(layout, node -> !node.keepsWaitingRecords()),
         copies,
         promised,
-        Optional.of(new Extension(deferral != Deferral.FORBIDDEN, shapes(layout, node -> true))));
+        Optional.of(
+            new Extension(deferral != Deferral.FORBIDDEN, shapes(layout, node -> true), joins)));
   }
 
   private static List<Shape> shapes(Layout layout, Predicate<Node> counts) {

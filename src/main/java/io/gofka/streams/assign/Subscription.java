@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * What a member tells when it joins. Written as {@link UserData}, in the order of the components.
  *
- * @param version the same for all members with the same graph and release
+ * @param version the same for all members with the same graph, queues of joins, and release
  * @param startedAtMs wall clock
  * @param subtopologies as release 0.2.0 has them: without the changelogs of waiting records
  * @param promised the tasks that the last round took from others for this member
@@ -34,8 +34,10 @@ record Subscription(
   /**
    * @param mayHaveDeferred see {@link Deferral}
    * @param subtopologies with all their changelogs
+   * @param joins for each subtopology, a number that members must share to run it together; empty
+   *     for a member of release 0.3.0
    */
-  record Extension(boolean mayHaveDeferred, List<Shape> subtopologies) {}
+  record Extension(boolean mayHaveDeferred, List<Shape> subtopologies, List<Integer> joins) {}
 
   /**
    * A subtopology. Members of any versions can take each other's tasks where these are equal.
@@ -89,6 +91,11 @@ record Subscription(
     return extension.filter(Extension::mayHaveDeferred).isPresent();
   }
 
+  /** See {@link Extension#joins}. */
+  Optional<Integer> joinsOf(int subtopology) {
+    return extension.flatMap(added -> added.joins().stream().skip(subtopology).findFirst());
+  }
+
   /** Leaves a member of release 0.2.0 without subtopologies, so that it gets no task. */
   Subscription withAllChangelogs() {
     return new Subscription(
@@ -119,6 +126,7 @@ record Subscription(
               added -> {
                 out.writeBoolean(added.mayHaveDeferred());
                 writeList(out, added.subtopologies(), shape -> shape.write(out));
+                writeList(out, added.joins(), out::writeInt);
               });
         });
   }
@@ -141,9 +149,14 @@ record Subscription(
                 new Copy(
                     TaskNumber.read(in), Math.max(0, in.int64("offsets")), in.bool("hasCaughtUp"))),
         readList(in, "promised", () -> TaskNumber.read(in)),
-        in.hasRemaining()
-            ? Optional.of(new Extension(in.bool("mayHaveDeferred"), shapes(in)))
-            : Optional.empty());
+        in.hasRemaining() ? Optional.of(extension(in)) : Optional.empty());
+  }
+
+  private static Extension extension(WireReader in) {
+    return new Extension(
+        in.bool("mayHaveDeferred"),
+        shapes(in),
+        in.hasRemaining() ? readList(in, "joins", () -> in.int32("joins")) : List.of());
   }
 
   private static List<Shape> shapes(WireReader in) {

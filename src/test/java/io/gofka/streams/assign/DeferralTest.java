@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Codec;
 import io.gofka.client.Topic;
+import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Groups with members of release 0.2.0. */
+/** Groups with members of release 0.2.0, or with other joins. */
 class DeferralTest {
   private final SimulatedGroup group =
       new SimulatedGroup(Map.of("in", 6, "rows", 6, "app.moved.repartition", 6));
@@ -132,6 +134,34 @@ class DeferralTest {
 
     group.instances.remove(crashing);
     group.settle();
+    assertEquals(List.of(6, 6), group.activeCounts());
+  }
+
+  private Layout withOwnCount(Codec<String> codec) {
+    Streams app = Streams.named("app");
+    var stream = app.stream(Topic.ofStrings("in")).map(String::strip).withCodec(codec);
+    stream.join(stream.repartition("moved").aggregate("n", Aggregate.count()), (value, n) -> n);
+    app.table(Topic.ofStrings("rows"));
+    return new Layout(Description.of(app).finish(), group.partitions);
+  }
+
+  @Test
+  void tasksWithJoinsRunOnlyOnTheLatestVersionIfItHasOtherQueues() {
+    group.start(withOwnCount(Codec.string()));
+    group.settle();
+    group.start(withOwnCount(Codec.json(String.class)));
+    group.settle();
+
+    assertEquals(List.of(3, 9), group.activeCounts());
+  }
+
+  @Test
+  void memberThatDoesNotTellItsQueuesSharesAllTasks() {
+    group.start(withOwnCount(Codec.string())).tellsJoins = false;
+    group.settle();
+    group.start(withOwnCount(Codec.string()));
+    group.settle();
+
     assertEquals(List.of(6, 6), group.activeCounts());
   }
 

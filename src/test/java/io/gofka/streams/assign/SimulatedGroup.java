@@ -16,6 +16,7 @@ import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,10 @@ final class SimulatedGroup {
         new TaskAssignment(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), false, false);
     boolean wantsRound = true;
     boolean isOfOldRelease;
+
+    /** False as in release 0.3.0. */
+    boolean tellsJoins = true;
+
     private int assignedIn = -1;
 
     Instance(Layout layout, int parallelism, int standbys) {
@@ -72,6 +77,10 @@ final class SimulatedGroup {
 
     Joined joined() {
       byte[] told = membership.userData(layout, offsets, caughtUp);
+      if (!tellsJoins) {
+        int joins = layout.topology().subtopologies().size();
+        told = Arrays.copyOf(told, told.length - Integer.BYTES * (1 + joins));
+      }
       return new Joined(
           id,
           Set.of(),

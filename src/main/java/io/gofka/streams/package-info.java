@@ -53,19 +53,13 @@
  * <p>Before you change a join, let the old version catch up, if necessary with the producers
  * paused. While records wait for the join, a new version refuses to start if it drops the join,
  * changes the operators right before it, adds or drops a second join of the same stream and table,
- * adds or removes {@code withCodec}, or changes the records' codec to or from {@code string},
- * {@code int32} or {@code int64}. The start doesn't check the following rules:
+ * removes {@code withCodec}, or changes the records' codec to or from {@code string}, {@code int32}
+ * or {@code int64}. It stops at a waiting record that its codec can't decode, or whose class has
+ * another name or other fields. If two branches of a stream differ only in their functions, each
+ * branch finds its waiting records by its position, so to swap them is to change their functions.
  *
- * <ul>
- *   <li>After any other change of the codec, the new codec must decode the waiting records.
- *   <li>If the waiting values are instances of a Java record class without a codec, keep the name
- *       and the components of that class.
- *   <li>If two branches of a stream differ only in their functions, don't swap them in the program.
- *       Each branch finds its waiting records by its position.
- * </ul>
- *
- * <p>While two versions with different joins run together, a join can miss records that wait in the
- * other version, or pause for 30 seconds. To rule that out, stop all instances first.
+ * <p>If records wait at other places in the new version, the tasks with joins run on new instances
+ * only. Instances of release 0.3.0 don't follow that rule, so change joins only after the upgrade.
  *
  * <p>A join of tables, an {@code aggregateBy} or a {@code repartition} that is added to an old
  * table gets each stored row once, with the time of the task's input, or else of the wall clock. A

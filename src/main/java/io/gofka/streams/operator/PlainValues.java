@@ -23,6 +23,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,11 +38,12 @@ import java.util.function.Function;
 
 /**
  * Stores computed values that wait for a join and have no codec. Plain values are texts, numbers,
- * times, byte arrays and enums, and Java records, lists, sets, maps and optionals of plain values.
+ * times, byte arrays and enums, and Java records, JavaBeans, lists, sets, maps and optionals of
+ * plain values. A JavaBean has a constructor without parameters, and fields that its users can set.
  *
- * <p>A value begins with the name of its kind. A record continues with its class, and with the name
- * and value of each component. Decoding creates no other classes of the application than records
- * and enums, whatever the bytes name.
+ * <p>A value begins with the name of its kind. A record or bean continues with its class, and with
+ * the name and value of each component or field. Decoding creates no other classes of the
+ * application than records, beans and enums, whatever the bytes name.
  */
 public final class PlainValues<V> implements Codec<V> {
   /** The value can't be stored so that it comes back the same. */
@@ -146,7 +148,7 @@ public final class PlainValues<V> implements Codec<V> {
     if (value instanceof Optional<?> optional) {
       return Optional.ofNullable(contentOf(optional.orElse(null)));
     }
-    if (value instanceof Record) {
+    if (value != null && shapes.containsKey(value.getClass())) {
       List<Object> content = new ArrayList<>(List.of(value.getClass()));
       for (Field component : shapeOf(value.getClass()).components()) {
         content.add(contentOf(component.get(value)));
@@ -196,6 +198,9 @@ public final class PlainValues<V> implements Codec<V> {
       out.writeUTF("bytes");
       out.writeInt(bytes.length);
       out.write(bytes);
+    } else if (value.getClass() == Date.class) {
+      out.writeUTF("date");
+      write(out, ((Date) value).toInstant(), depth);
     } else if (value instanceof Enum<?> constant) {
       writeClass(out, "enum", constant.getDeclaringClass());
       out.writeUTF(constant.name());
@@ -213,6 +218,9 @@ public final class PlainValues<V> implements Codec<V> {
       for (Object item : map.values()) {
         write(out, item, depth + 1);
       }
+    } else if (shapes.containsKey(value.getClass())
+        || Beans.fieldsOf(value.getClass()).isPresent()) {
+      writeRecord(out, value, depth);
     } else {
       throw new NotPlainException(value.getClass().getName() + " is not a plain value");
     }
@@ -242,7 +250,7 @@ public final class PlainValues<V> implements Codec<V> {
   private void writeRecord(DataOutputStream out, Object value, int depth)
       throws IOException, ReflectiveOperationException {
     List<Field> components = shapeOf(value.getClass()).components();
-    writeClass(out, "record", value.getClass());
+    writeClass(out, value instanceof Record ? "record" : "bean", value.getClass());
     out.writeInt(components.size());
     for (Field component : components) {
       out.writeUTF(component.getName());
@@ -269,7 +277,8 @@ public final class PlainValues<V> implements Codec<V> {
       case "null" -> null;
       case "bytes" -> in.readNBytes(in.readInt());
       case "enum" -> constantOf(classOf(in.readUTF()), in.readUTF());
-      case "record" -> readRecord(in, classOf(in.readUTF()), depth);
+      case "date" -> Date.from((Instant) read(in, depth + 1));
+      case "record", "bean" -> readRecord(in, classOf(in.readUTF()), depth);
       case "optional" -> Optional.ofNullable(read(in, depth + 1));
       case "list" -> readItems(in, depth);
       case "set" -> new LinkedHashSet<>(readItems(in, depth));
@@ -320,7 +329,14 @@ public final class PlainValues<V> implements Codec<V> {
           "%s had the components %s, and has %s".formatted(type.getName(), stored.keySet(), names));
     }
     try {
-      return shape.constructor().newInstance(names.stream().map(stored::get).toArray());
+      if (type.isRecord()) {
+        return shape.constructor().newInstance(names.stream().map(stored::get).toArray());
+      }
+      Object bean = shape.constructor().newInstance();
+      for (Field field : shape.components()) {
+        field.set(bean, stored.get(field.getName()));
+      }
+      return bean;
     } catch (IllegalArgumentException otherTypes) {
       throw new InstantiationException(type.getName() + " has components of other types");
     }
@@ -359,18 +375,24 @@ public final class PlainValues<V> implements Codec<V> {
     if (known != null) {
       return known;
     }
-    if (!type.isRecord()) {
-      throw new InstantiationException(type.getName() + " is not a record");
-    }
     List<Field> components = new ArrayList<>();
-    for (RecordComponent component : type.getRecordComponents()) {
-      Field field = type.getDeclaredField(component.getName());
-      field.setAccessible(true);
-      components.add(field);
+    Constructor<?> constructor;
+    if (type.isRecord()) {
+      for (RecordComponent component : type.getRecordComponents()) {
+        components.add(type.getDeclaredField(component.getName()));
+      }
+      constructor =
+          type.getDeclaredConstructor(
+              components.stream().map(Field::getType).toArray(Class<?>[]::new));
+    } else {
+      components.addAll(
+          Beans.fieldsOf(type)
+              .orElseThrow(
+                  () ->
+                      new InstantiationException(type.getName() + " is not a record or JavaBean")));
+      constructor = type.getDeclaredConstructor();
     }
-    Constructor<?> constructor =
-        type.getDeclaredConstructor(
-            components.stream().map(Field::getType).toArray(Class<?>[]::new));
+    components.forEach(field -> field.setAccessible(true));
     constructor.setAccessible(true);
     var shape = new Shape(components, constructor);
     shapes.put(type, shape);

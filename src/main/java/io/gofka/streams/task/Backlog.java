@@ -100,12 +100,14 @@ public final class Backlog {
    * A lane of a sender: the input whose offset tells of it, its name there, and each sender's
    * progress in its queue.
    *
+   * @param formerName of its queue in a version without the stream's codec
    * @param renamed each sender's progress in the queues of another version, by name; {@code null}
    *     where such queues don't count
    */
   private record Watched(
       String topic,
       String name,
+      String formerName,
       boolean isRead,
       Map<Integer, Progress> queues,
       Map<Integer, Map<String, RenamedQueue>> renamed) {}
@@ -128,7 +130,8 @@ public final class Backlog {
             .filter(Source::isInternal)
             .map(Source::topicName)
             .collect(Collectors.toSet());
-    plan.delayed().forEach(way -> queueNames.add(plan.nameOf(way)));
+    plan.delayed()
+        .forEach(way -> queueNames.addAll(List.of(plan.nameOf(way), plan.nameWithoutCodecs(way))));
     for (Node reader : plan.watchedReaders()) {
       Set<JoinPlan.Lane> passed = plan.lanesOfSender(reader);
       List<Watched> lanes =
@@ -142,7 +145,8 @@ public final class Backlog {
   private static Watched watch(JoinPlan plan, JoinPlan.Lane lane, Set<JoinPlan.Lane> passed) {
     if (!(lane instanceof JoinPlan.Delayed way)) {
       String topic = topicOf(((JoinPlan.Read) lane).reader());
-      return new Watched(topic, MergingLane.WAITING, true, new HashMap<>(), null);
+      return new Watched(
+          topic, MergingLane.WAITING, MergingLane.WAITING, true, new HashMap<>(), null);
     }
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
     // A queue that isn't before the sender may wait for the sender, so to count it could deadlock.
@@ -153,6 +157,7 @@ public final class Backlog {
     return new Watched(
         topicOf(keeper),
         plan.nameOf(way),
+        plan.nameWithoutCodecs(way),
         false,
         new HashMap<>(),
         passesAllQueues ? new HashMap<>() : null);
@@ -233,7 +238,7 @@ public final class Backlog {
         reached.add(at.offset());
       }
       // The queue of a busy sender is never empty.
-      var queue = at.waitingIn(lane.name());
+      var queue = at.waitingIn(lane.name()).or(() -> at.waitingIn(lane.formerName()));
       isHolding |= queue.isPresent();
       caughtUpAtMs =
           lane.queues()

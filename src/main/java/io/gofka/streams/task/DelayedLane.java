@@ -31,6 +31,10 @@ abstract class DelayedLane extends Lane {
   }
 
   final String name;
+
+  /** Of the queue in state. It differs while the lane continues a queue from before its codec. */
+  final String storedName;
+
   final JoinPlan.Delayed way;
   final List<Lane> origins = new ArrayList<>();
   final Stage stage;
@@ -44,12 +48,15 @@ abstract class DelayedLane extends Lane {
   private Item first;
 
   DelayedLane(JoinPlan.Delayed way, Stage stage, Stage keeper, TaskContext task) {
-    this.name = task.layout().topology().joins().nameOf(way);
+    JoinPlan plan = task.layout().topology().joins();
+    this.name = plan.nameOf(way);
     this.way = way;
     this.stage = stage;
     this.task = task;
     this.changelog = keeper.node.state().orElseThrow().changelog();
-    this.queue = new StoredQueue(keeper.state(changelog), task.journal, name);
+    String former = plan.nameWithoutCodecs(way);
+    this.storedName = StoredQueue.names(keeper.state(changelog)).contains(former) ? former : name;
+    this.queue = new StoredQueue(keeper.state(changelog), task.journal, storedName);
     this.openedAtNumber = queue.nextNumber();
     this.openedAtMs = task.now().nowMs();
   }

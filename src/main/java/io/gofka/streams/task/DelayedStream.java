@@ -11,31 +11,29 @@ import io.gofka.streams.operator.PlainValues;
 import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.StreamCodecs;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * The branch of a stream that waits for a join, while another branch computes what the join needs.
  *
  * <p>The content of an item is the timestamp (8 bytes), and then origin, key, value and headers as
- * {@link Fields}.
+ * {@link Fields}. In a queue from before the stream had a codec, the codec's values begin with
+ * {@link #BY_CODEC}.
  */
 final class DelayedStream<K, V> extends DelayedLane {
-  /** The step has to be undone, and repeated after the records that are {@link #isOverdue}. */
-  static final class OverdueRecordsException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    OverdueRecordsException() {
-      super(null, null, false, false);
-    }
-  }
+  /** No plain value begins with this byte. */
+  private static final byte BY_CODEC = -1;
 
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
+  private final Codec<V> plainValues;
   private final Optional<StreamCodecs.Input<V>> inputTopic;
-  private Datum<K> chosenKey;
+  private Datum<?> chosenKey;
 
-  /** A value without a codec could not be stored. The branch keeps its order, and doesn't wait. */
-  private boolean hasStoppedWaiting;
+  /** The step of the last {@link HeldRecord} whose wait has ended. */
+  private Object passing;
 
   DelayedStream(
       JoinPlan.Delayed way,
@@ -47,30 +45,61 @@ final class DelayedStream<K, V> extends DelayedLane {
     this.keyCodec = codecs.key();
     this.inputTopic = codecs.input();
     this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
+    this.plainValues = way.plainValues();
   }
 
   @Override
   boolean add(Element<?, ?> record, long timeMs) {
-    if (!hasStoppedWaiting) {
-      try {
-        enqueue(record, timeMs, contentOf(record));
-        return true;
-      } catch (PlainValues.NotPlainException unstorable) {
-        hasStoppedWaiting = true;
-        task.warnOfDisorder(
-            "Its records have to wait in state, and have no codec (%s): add .withCodec(…) between %s and %s"
-                .formatted(unstorable.getMessage(), way.input().node(), way.node()));
-      }
+    if (passing != null && !hasBacklog() && passing.equals(HeldRecord.identityOf(task.step))) {
+      return false;
     }
-    if (hasBacklog()) {
-      throw new OverdueRecordsException();
+    try {
+      byte[] content = contentOf(record);
+      if (task.setup.hasPauses()) {
+        enqueue(record, timeMs, content);
+        return true;
+      }
+    } catch (PlainValues.NotPlainException unstorable) {
+      if (task.setup.hasPauses() || !wouldPassInAnInstance()) {
+        throw HeldRecord.hold(this, record, unstorable.getMessage());
+      }
     }
     return false;
   }
 
-  /** Whether records are stored that wait for no lane, because later records can't be stored. */
-  boolean isOverdue() {
-    return hasStoppedWaiting && hasBacklog();
+  /** The test driver holds no record, and stops where an instance would hold it in vain. */
+  private boolean wouldPassInAnInstance() {
+    return task.step instanceof Input<?, ?>.Head
+        && task.layout().topology().joins().awaitsOnlyDirectResults(way);
+  }
+
+  /** The results of that step need no more waiting. */
+  void letPass(Object step) {
+    passing = step;
+  }
+
+  /** {@code null} without a record that is held for this lane. */
+  private HeldRecord firstHeld() {
+    return task.held.isEmpty()
+        ? null
+        : task.held.stream()
+            .filter(held -> held.stream == this)
+            .min(Comparator.comparingLong(held -> held.place.orderMs()))
+            .orElse(null);
+  }
+
+  @Override
+  Step look() {
+    super.look();
+    HeldRecord held = next == null ? firstHeld() : null;
+    if (held != null) {
+      next = held.place;
+    }
+    return null;
+  }
+
+  private boolean hasPlainItems() {
+    return !storedName.equals(name);
   }
 
   @SuppressWarnings("unchecked") // The description has checked the types.
@@ -96,6 +125,12 @@ final class DelayedStream<K, V> extends DelayedLane {
     if (codec instanceof PlainValues) {
       return codec.encode(value);
     }
+    if (hasPlainItems() && inputTopic.isEmpty()) {
+      return new Fields.Writer()
+          .rest(new byte[] {BY_CODEC})
+          .rest(Datum.encode(value, codec))
+          .done();
+    }
     return inputTopic.isPresent()
         ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get().topic()).value()
         : Datum.encode(value, codec);
@@ -103,9 +138,16 @@ final class DelayedStream<K, V> extends DelayedLane {
 
   /** {@code null} for a tombstone that only an earlier version of the application has wanted. */
   private V valueOf(StoredRecord stored) {
-    return inputTopic.isPresent()
-        ? inputTopic.get().decode().apply(stored)
-        : Datum.decode(stored.value(), PlacedCodec.withHeaders(codec, stored.headers()));
+    if (inputTopic.isPresent()) {
+      return inputTopic.get().decode().apply(stored);
+    }
+    byte[] bytes = stored.value();
+    if (hasPlainItems() && bytes[0] != BY_CODEC) {
+      return Datum.decode(bytes, plainValues);
+    }
+    return Datum.decode(
+        hasPlainItems() ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes,
+        PlacedCodec.withHeaders(codec, stored.headers()));
   }
 
   @Override
@@ -117,6 +159,11 @@ final class DelayedStream<K, V> extends DelayedLane {
   Step choose() {
     if (stage.isFull()) {
       return null;
+    }
+    if (!hasBacklog()) {
+      HeldRecord held = firstHeld();
+      chosenKey = held.key;
+      return held;
     }
     ByteBuffer in = firstContent();
     long timestampMs = in.getLong();

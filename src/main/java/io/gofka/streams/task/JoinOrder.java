@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -36,9 +38,6 @@ final class JoinOrder {
   private final Map<TopicPartition, InputLane> inputs = new LinkedHashMap<>();
   private final Map<TopicPartition, List<DelayedLane>> delayed = new HashMap<>();
 
-  /** Downstream first, since an overdue record can't pass a lane that is overdue itself. */
-  private final List<DelayedStream<?, ?>> delayedStreams = new ArrayList<>();
-
   private final List<Lane> candidates = new ArrayList<>();
   private final boolean isUsed;
 
@@ -50,7 +49,10 @@ final class JoinOrder {
 
   private boolean hasReleasedEntries;
 
-  /** In the test driver nothing waits, since each record is done before the next is sent. */
+  /**
+   * In the test driver nothing waits, since each record is done before the next is sent. It only
+   * checks that values could wait.
+   */
   JoinOrder(
       TaskContext task,
       StepRunner steps,
@@ -79,14 +81,11 @@ final class JoinOrder {
       stages.values().forEach(this::addStamper);
       stages.values().stream().filter(stage -> stage.paged().isPresent()).forEach(this::watchPages);
       stages.values().forEach(this::addExpiryLane);
+    } else {
+      plan.delayed().stream()
+          .filter(way -> way.isPlain() && stages.containsKey(way.input().node()))
+          .forEach(this::open);
     }
-    plan.unordered()
-        .forEach(
-            node ->
-                task.warnOfDisorder(
-                    "The inputs of "
-                        + node
-                        + " depend on each other: compute one of them in another application"));
     this.isUsed =
         !delayed.isEmpty()
             || inputs.values().stream()
@@ -100,12 +99,24 @@ final class JoinOrder {
   }
 
   private void delay(JoinPlan.Delayed way) {
+    open(way)
+        .ifPresent(
+            lane -> {
+              lanes.put(way, lane);
+              String topic =
+                  plan.keeperOf(way.node()).flatMap(Node::source).orElseThrow().topicName();
+              delayed
+                  .computeIfAbsent(
+                      new TopicPartition(topic, task.id.partition()), any -> new ArrayList<>())
+                  .add(lane);
+            });
+  }
+
+  /** Empty if the task lacks the keeper. The layout has checked that it needs no queue then. */
+  private Optional<DelayedLane> open(JoinPlan.Delayed way) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
     if (!stages.containsKey(keeper)) {
-      task.warnOfDisorder(
-          "Records before %s have to wait in the state of %s, which has too few partitions: give it a new name and as many partitions as its input"
-              .formatted(way.node(), keeper));
-      return;
+      return Optional.empty();
     }
     DelayedLane lane =
         way.table() == null
@@ -114,14 +125,7 @@ final class JoinOrder {
             : new DelayedTable<>(
                 way, way.table(), stages.get(way.node()), stages.get(keeper), task);
     stages.get(way.input().node()).connectDelayed(stages.get(way.node()), lane);
-    lanes.put(way, lane);
-    if (lane instanceof DelayedStream<?, ?> stream) {
-      delayedStreams.add(stream);
-      delayedStreams.sort(Comparator.comparingInt(each -> -each.stage.node.id()));
-    }
-    var partition =
-        new TopicPartition(keeper.source().orElseThrow().topicName(), task.id.partition());
-    delayed.computeIfAbsent(partition, any -> new ArrayList<>()).add(lane);
+    return Optional.of(lane);
   }
 
   private void connect(JoinPlan.Lane planned, Lane lane) {
@@ -194,7 +198,7 @@ final class JoinOrder {
       if (atOnce != null) {
         return atOnce;
       }
-      if (lane.next != null) {
+      if (lane.next != null && !isHeld(lane)) {
         candidates.add(lane);
       }
     }
@@ -218,25 +222,22 @@ final class JoinOrder {
     return overtake();
   }
 
-  /** See {@link DelayedStream#isOverdue}. */
-  boolean hasOverdueRecords() {
-    return firstOverdue(stage -> true) != null;
+  private boolean isHeld(Lane lane) {
+    return !task.held.isEmpty() && task.held.stream().anyMatch(held -> held.source == lane);
   }
 
-  /** {@code null} without an overdue record whose operator may run and is not full. */
-  Step nextOverdue(Predicate<Stage> mayRun) {
-    Lane overdue = firstOverdue(stage -> mayRun.test(stage) && !stage.isFull());
-    return overdue == null ? null : overdue.choose();
-  }
-
-  private Lane firstOverdue(Predicate<Stage> mayRun) {
-    for (int i = 0; i < delayedStreams.size(); i++) {
-      DelayedStream<?, ?> lane = delayedStreams.get(i);
-      if (lane.isOverdue() && mayRun.test(lane.stage)) {
-        return lane;
-      }
+  /** See {@link HeldRecord#requireProgress}. */
+  void requireProgress() {
+    for (int i = 0; i < task.held.size(); i++) {
+      task.held.get(i).requireProgress();
     }
-    return null;
+  }
+
+  /** See {@link Stamper#isDue}. */
+  boolean isStampDue(long nowMs) {
+    return !task.held.isEmpty()
+        && stages.values().stream()
+            .anyMatch(stage -> stage.stamper != null && stage.stamper.isDue(nowMs));
   }
 
   /** Whether due entries have to go before the step that {@link #next} has returned. */
@@ -285,7 +286,11 @@ final class JoinOrder {
     if (lane.next.orderMs() != Times.NONE) {
       lane.reachedMs = lane.next.orderMs();
     }
+    for (int i = 0; i < task.held.size(); i++) {
+      task.held.get(i).onChosen(lane);
+    }
     task.chosen = step;
+    task.chosenLane = lane;
     task.chosenPlace = lane.next;
     return step;
   }
@@ -370,10 +375,12 @@ final class JoinOrder {
 
   /** A version without the join would never process the records that wait for it. */
   void requireWaiting(TopicPartition input, InputOffset committed) {
-    InputOffset found = committed.withWaiting(waitingAt(input));
-    if (committed.waiting().stream()
-        .map(InputOffset.Waiting::name)
-        .anyMatch(name -> !name.equals(PAGES) && found.waitingIn(name).isEmpty())) {
+    Set<String> found = new HashSet<>(Set.of(PAGES));
+    waitingAt(input).forEach(queue -> found.add(queue.name()));
+    delayed.getOrDefault(input, List.of()).stream()
+        .filter(Lane::hasBacklog)
+        .forEach(lane -> found.add(lane.storedName));
+    if (!committed.waiting().stream().allMatch(queue -> found.contains(queue.name()))) {
       throw new GofkaException.Refused(
           "Records at %s wait for a join that this version of %s has dropped or changed, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
               .formatted(input, task.layout().topology().name()),

@@ -185,7 +185,9 @@ final class MergingLane extends InputLane {
       return null;
     }
     for (int sender = 0; sender < senders.count(); sender++) {
-      if (mayGetEarlierFrom(sender, waiting) && senders.mayHaveWritten(sender, input.position())) {
+      // A sender that holds a record, too, writes stamps although its offsets stand still.
+      if (mayGetEarlierFrom(sender, waiting)
+          && (!task.held.isEmpty() || senders.mayHaveWritten(sender, input.position()))) {
         return new Hold(input.firstUnread());
       }
     }

@@ -21,6 +21,7 @@ final class Stamper {
   private final BitSet written = new BitSet();
   private long toldMs = Times.NONE;
   private long tellAtMs = Long.MIN_VALUE;
+  private HeldRecord toldOf;
 
   Stamper(TaskContext task, Node writer, List<Lane> lanes) {
     this.task = task;
@@ -35,11 +36,29 @@ final class Stamper {
         new SenderStamp(task.id.partition(), task.placeOf(data.timestampMs()).orderMs()).encode());
   }
 
+  /**
+   * Whether all partitions must be told, because the task holds a record and so doesn't catch up.
+   * That is repeated for the readers that have been opened again.
+   */
+  boolean isDue(long nowMs) {
+    return !task.held.isEmpty() && (toldOf != lastHeld() || nowMs >= tellAtMs);
+  }
+
+  private HeldRecord lastHeld() {
+    return task.held.get(task.held.size() - 1);
+  }
+
   void beforeSeal() {
     long reachedMs = lanes.stream().mapToLong(lane -> lane.reachedMs).max().orElse(Times.NONE);
-    if (reachedMs != toldMs
-        && task.now().nowMs() >= tellAtMs
-        && lanes.stream().anyMatch(Lane::hasBacklog)) {
+    boolean isDue = isDue(task.now().nowMs());
+    if (isDue) {
+      toldOf = lastHeld();
+      written.clear();
+    }
+    if (isDue
+        || (reachedMs != toldMs
+            && task.now().nowMs() >= tellAtMs
+            && lanes.stream().anyMatch(Lane::hasBacklog))) {
       toldMs = reachedMs;
       tellAtMs = task.now().nowMs() + TELL_EVERY_MS;
       byte[] mark = new Envelope.Mark(task.layout().tasksWith(writer), List.of()).encode();

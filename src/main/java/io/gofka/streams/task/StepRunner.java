@@ -102,8 +102,7 @@ final class StepRunner {
   }
 
   private boolean onFailure(Step step, Throwable cause, Tries tries) {
-    if (CodecFailures.causes(cause)
-        .anyMatch(DelayedStream.OverdueRecordsException.class::isInstance)) {
+    if (CodecFailures.causes(cause).anyMatch(HeldRecord.HeldException.class::isInstance)) {
       return true;
     }
     if (cause instanceof Output.UnknownTopicException unknown) {
@@ -231,7 +230,7 @@ final class StepRunner {
 
   private static boolean isTemporary(Throwable failure) {
     return failure instanceof Output.UnknownTopicException
-        || failure instanceof DelayedStream.OverdueRecordsException
+        || failure instanceof HeldRecord.HeldException
         || CodecFailures.isOutage(failure);
   }
 

@@ -193,10 +193,8 @@ public final class Task {
     task.setNow(now);
     for (int done = 0; done < maxSteps; done++) {
       startCalls();
-      Step step =
-          mode == Mode.ALL && !joins.hasOverdueRecords()
-              ? timers.orElse(nextStep(mode))
-              : nextStep(mode);
+      joins.requireProgress();
+      Step step = mode == Mode.ALL ? timers.orElse(nextStep(mode)) : nextStep(mode);
       if (step == null || !steps.attempt(step)) {
         return false;
       }
@@ -214,8 +212,7 @@ public final class Task {
   /** What is due comes first, then answers, then input; and of each, what is furthest down. */
   private Step nextStep(Mode mode) {
     Step rest = unfinished.next();
-    boolean hasOverdue = joins.hasOverdueRecords();
-    if (rest != null && mode == Mode.ALL && !hasOverdue && !isBlocked(rest.stage())) {
+    if (rest != null && mode == Mode.ALL && !isBlocked(rest.stage())) {
       return rest;
     }
     while (true) {
@@ -232,10 +229,6 @@ public final class Task {
           due = isBlocked(stage) || awaitingCalls.get(stage.node.id()) ? null : own;
         }
       }
-      Step overdue = hasOverdue ? nextOverdue(mode) : null;
-      if (overdue != null && !isAtOrBehind(due, overdue.stage())) {
-        return overdue;
-      }
       Step step = due == null ? nextAnswer() : due;
       if (step != null || drains || isAnyDue || (!calling.isEmpty() && timers.awaitsCalls())) {
         return step;
@@ -249,21 +242,6 @@ public final class Task {
         return next;
       }
     }
-  }
-
-  /** A task that drains releases only the overdue records that hold back the results of calls. */
-  private Step nextOverdue(Mode mode) {
-    return joins.nextOverdue(
-        stage -> !isBlocked(stage) && (mode == Mode.ALL || getsResultsOfOpenCalls(stage)));
-  }
-
-  private boolean getsResultsOfOpenCalls(Stage stage) {
-    return calling.stream()
-        .anyMatch(caller -> !caller.calls.isEmpty() && caller.reaches.get(stage.node.id()));
-  }
-
-  private static boolean isAtOrBehind(Step step, Stage stage) {
-    return step != null && (step.stage() == stage || stage.reaches.get(step.stage().node.id()));
   }
 
   /**
@@ -369,6 +347,7 @@ public final class Task {
     return batchBytes() > 0
         || task.states.values().stream().anyMatch(BatchedState::isChanged)
         || inputs.keySet().stream().anyMatch(this::hasMoved)
+        || joins.isStampDue(nowMs)
         || timed.stream().anyMatch(stage -> stage.isMarkDue(nowMs));
   }
 

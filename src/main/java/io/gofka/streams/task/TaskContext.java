@@ -36,6 +36,7 @@ final class TaskContext {
   /** By the name of the changelog. */
   final Map<String, BatchedState> states = new LinkedHashMap<>();
 
+  final List<HeldRecord> held = new ArrayList<>(0);
   final List<TaskEffect> effects = new ArrayList<>();
   private final Map<TaskEffect.Subject, WarningInterval> warnings =
       new EnumMap<>(TaskEffect.Subject.class);
@@ -64,9 +65,10 @@ final class TaskContext {
   /** Narrower than all only while the essential part runs. */
   Receivers receivers = Receivers.ALL;
 
-  /** The step that the {@link JoinOrder} has chosen last, and its place. */
+  /** The step that the {@link JoinOrder} has chosen last, with its lane and its place. */
   Step chosen;
 
+  Lane chosenLane;
   Lane.Place chosenPlace;
 
   /** Of the step that runs. What the step writes carries it. */
@@ -123,15 +125,6 @@ final class TaskContext {
 
   void setNow(Now moment) {
     now = moment;
-  }
-
-  void warnOfDisorder(String causeAndRemedy) {
-    warn(
-        TaskEffect.Subject.CANNOT_WAIT,
-        null,
-        () ->
-            "A join can miss rows or see rows of another time, above all while the application catches up. "
-                + causeAndRemedy);
   }
 
   /** Whether a topic takes a record of that size, with the fields that Streams adds. */

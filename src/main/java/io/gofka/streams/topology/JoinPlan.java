@@ -1,5 +1,7 @@
 package io.gofka.streams.topology;
 
+import io.gofka.client.Codec;
+import io.gofka.streams.operator.PlainValues;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,6 +47,16 @@ public final class JoinPlan {
     /** Only for a stream. */
     public StreamCodecs<?, ?> codecs() {
       return node.streams.get(port).storingCodecs();
+    }
+
+    /** Only for a stream. It stores the values while the program gives no codec. */
+    public <V> Codec<V> plainValues() {
+      return new PlainValues<>(node.streams.get(port).app.classLoaders);
+    }
+
+    /** Whether it is a stream whose values have no codec. */
+    public boolean isPlain() {
+      return isStream() && codecs().isPlain();
     }
 
     private boolean isStream() {
@@ -103,6 +115,7 @@ public final class JoinPlan {
   private final Map<Lane, Set<Lane>> needed = new HashMap<>();
 
   private final Map<Delayed, String> names;
+  private final Map<Delayed, String> namesWithoutCodecs;
 
   JoinPlan(Topology topology) {
     this.topology = topology;
@@ -110,6 +123,7 @@ public final class JoinPlan {
       delayed.add(next.get());
     }
     this.names = QueueNames.of(delayed, topology);
+    this.namesWithoutCodecs = QueueNames.withoutCodecs(delayed, topology);
   }
 
   /** Returns an input that has to be delayed, after which the planning begins again. */
@@ -554,6 +568,22 @@ public final class JoinPlan {
   /** See {@link QueueNames}. */
   public String nameOf(Delayed way) {
     return names.get(way);
+  }
+
+  /** See {@link QueueNames#withoutCodecs}. */
+  public String nameWithoutCodecs(Delayed way) {
+    return namesWithoutCodecs.get(way);
+  }
+
+  /** Whether a lane's records pass at most one repartition topic to the lanes that it awaits. */
+  public boolean awaitsOnlyDirectResults(Delayed way) {
+    Set<Lane> own = origins(way);
+    return awaitedBy(way).stream()
+        .flatMap(lane -> withOrigins(lane).stream())
+        .filter(lane -> isInternal(lane) && !own.contains(lane))
+        .flatMap(lane -> origins(lane).stream())
+        .filter(sender -> !own.contains(sender))
+        .allMatch(sender -> Collections.disjoint(withOrigins(sender), own));
   }
 
   /** The reader of a repartition topic in whose state the delayed changes for a node wait. */

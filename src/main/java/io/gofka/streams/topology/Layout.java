@@ -30,7 +30,7 @@ public final class Layout {
   /**
    * @param existing the numbers of partitions of all inputs of the user, and of the internal topics
    *     that exist
-   * @throws GofkaException.Refused when they don't fit each other
+   * @throws GofkaException.Refused when they don't fit each other, or the joins
    */
   public Layout(Topology topology, Map<String, Integer> existing) {
     this.topology = topology;
@@ -53,6 +53,7 @@ public final class Layout {
             .filter(fill -> existing.containsKey(fill.changelog()))
             .toList();
     fills.forEach(fill -> place(fill.state(), fill.inputs().get(0)));
+    JoinLimits.check(this);
   }
 
   /**

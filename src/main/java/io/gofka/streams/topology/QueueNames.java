@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,8 +22,27 @@ final class QueueNames {
   private QueueNames() {}
 
   static Map<Delayed, String> of(Collection<Delayed> ways, Topology topology) {
+    return of(ways, topology, Delayed::codecs);
+  }
+
+  /**
+   * The names in a version that had no codecs for its computed values. A queue under such a name is
+   * continued, so that {@code withCodec} can be added while records wait.
+   */
+  static Map<Delayed, String> withoutCodecs(Collection<Delayed> ways, Topology topology) {
+    return of(
+        ways,
+        topology,
+        way ->
+            way.codecs().input().isPresent()
+                ? way.codecs()
+                : new StreamCodecs<>(way.codecs().key(), way.plainValues(), Optional.empty()));
+  }
+
+  private static Map<Delayed, String> of(
+      Collection<Delayed> ways, Topology topology, Function<Delayed, StreamCodecs<?, ?>> codecs) {
     Map<Delayed, String> names = new HashMap<>();
-    ways.forEach(way -> names.put(way, byPlace(way, topology)));
+    ways.forEach(way -> names.put(way, byPlace(way, topology, codecs)));
     for (List<Delayed> alike : withEqualNames(ways, names::get)) {
       alike.forEach(
           way -> names.merge(way, hash(labelsFrom(way.node(), topology)), String::concat));
@@ -46,9 +66,10 @@ final class QueueNames {
         .toList();
   }
 
-  private static String byPlace(Delayed way, Topology topology) {
+  private static String byPlace(
+      Delayed way, Topology topology, Function<Delayed, StreamCodecs<?, ?>> codecsOf) {
     if (way.table() == null) {
-      StreamCodecs<?, ?> codecs = way.codecs();
+      StreamCodecs<?, ?> codecs = codecsOf.apply(way);
       Node from = way.input().node();
       return kindOf(codecs)
           + hash(

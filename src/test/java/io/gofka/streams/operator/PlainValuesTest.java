@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +60,27 @@ class PlainValuesTest {
     }
   }
 
-  private static final class Bean {}
+  /** Its users can't set its field. */
+  private static final class Hide {
+    private int count;
+
+    @Override
+    public String toString() {
+      return "" + count++;
+    }
+  }
+
+  private static class Entity {
+    long id = 7;
+  }
+
+  private static final class Bean extends Entity {
+    private transient Object detail = "default";
+
+    void setDetail(Object detail) {
+      this.detail = detail;
+    }
+  }
 
   private static PlainValues<Object> afterRestart() {
     return new PlainValues<>(List.of(PlainValuesTest.class.getClassLoader()));
@@ -79,6 +100,7 @@ class PlainValuesTest {
         "x".repeat(70_000),
         List.of('c', true, (byte) -1, (short) 2, 3, 4L, 0.1f, -0.0, Double.NaN, Double.MIN_VALUE),
         List.of(new BigDecimal("1.500"), BigInteger.TEN.pow(30), new UUID(1, 2)),
+        Date.from(Instant.ofEpochMilli(-1)),
         List.of(Instant.MAX, Duration.ofNanos(-1), twiceADay, twiceADay.toOffsetDateTime()),
         List.of(twiceADay.toLocalDate(), twiceADay.toLocalTime(), twiceADay.toLocalDateTime()),
         Arrays.asList(null, Optional.empty(), Optional.of(DayOfWeek.MONDAY)),
@@ -98,6 +120,19 @@ class PlainValuesTest {
 
     assertEquals("***", masked.secret());
     assertEquals(masked, restored(masked));
+  }
+
+  @Test
+  void javaBeanKeepsAllFieldsWhateverItsConstructorSets() {
+    var inner = new Bean();
+    inner.id = 8;
+    inner.setDetail(null);
+    var outer = new Bean();
+    outer.setDetail(List.of(inner));
+
+    var restored = (Bean) ((List<?>) ((Bean) restored(outer)).detail).get(0);
+    assertEquals(8, restored.id);
+    assertEquals(null, restored.detail);
   }
 
   @Test
@@ -131,11 +166,15 @@ class PlainValuesTest {
     Set<String> ignoringCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     List<Object> cycle = new ArrayList<>();
     cycle.add(cycle);
+    var ownDetail = new Bean();
+    ownDetail.setDetail(ownDetail);
 
     for (Object value :
         List.of(
-            new Bean(),
-            Optional.of(new Bean()),
+            new Hide(),
+            new Object(),
+            Optional.of(new Hide()),
+            ownDetail,
             new Doubled(1),
             ignoringCase,
             Collections.unmodifiableSet(ignoringCase),
@@ -153,7 +192,7 @@ class PlainValuesTest {
 
   @Test
   void storedNameOfAnotherClassCreatesNoObject() {
-    assertTrue(failureAs(Bean.class).contains("is not a record"));
+    assertTrue(failureAs(Hide.class).contains("is not a record"));
   }
 
   private static String failureAs(Class<?> type) {

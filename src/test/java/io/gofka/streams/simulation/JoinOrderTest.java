@@ -5,10 +5,12 @@ import static io.gofka.simulation.World.SECONDS;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.client.value.Codecs;
 import io.gofka.client.value.RecordToSend;
@@ -23,6 +25,7 @@ import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
+import io.gofka.streams.TestDriver;
 import io.gofka.streams.Windows;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Partitioning;
@@ -30,14 +33,17 @@ import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @InCi
 @ExtendWith(QuietLogs.class)
 class JoinOrderTest {
-  private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(26);
+  private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(33);
   private static final Codec<String> TEXT = Codec.string();
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> PRICES = Topic.ofStrings("prices");
@@ -357,6 +363,126 @@ class JoinOrderTest {
               moved(orders, "by").aggregate("n", Aggregate.count()), JoinOrderTest::both);
         },
         (order, last) -> order.earlierOrdersThatNameItsKey());
+  }
+
+  private static final class Bean {
+    String order;
+
+    static Bean of(String order) {
+      var bean = new Bean();
+      bean.order = order;
+      return bean;
+    }
+
+    @Override
+    public String toString() {
+      return order;
+    }
+  }
+
+  private static Object mostlyPlain(String order) {
+    return order.endsWith("7") ? new AtomicReference<>(order) : order;
+  }
+
+  private static KeyedStream<String, String> withOwnCount(
+      KeyedStream<String, ?> orders, UnaryOperator<KeyedStream<String, String>> then) {
+    return orders.leftJoin(
+        then.apply(moved(orders.map(Object::toString), "by")).aggregate("n", Aggregate.count()),
+        (order, count) -> both(order.toString(), count));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bean", "not plain", "some not plain", "not plain behind a topic"})
+  void valuesWithoutACodecSeeAllEarlierRecords(String kind) {
+    Function<String, Object> compute =
+        switch (kind) {
+          case "bean" -> Bean::of;
+          case "some not plain" -> JoinOrderTest::mostlyPlain;
+          default -> StringBuilder::new;
+        };
+    history(
+        app -> {
+          var orders = app.stream(ORDERS);
+          return withOwnCount(
+              (kind.endsWith("topic") ? orders.repartition("first") : orders).map(compute),
+              moved -> moved);
+        },
+        (order, last) -> order.earlierOrdersThatNameItsKey());
+  }
+
+  @Test
+  void liveValuesThatAreNotPlainGoOnAtAnyRate() {
+    SEEDS.forEach(
+        seed -> {
+          var trial =
+              new Trial(
+                  seed,
+                  app ->
+                      withOwnCount(app.stream(ORDERS).map(StringBuilder::new), by -> by).to(OUT));
+          trial.start();
+          trial.pass(20 * SECONDS);
+          for (int i = 0; i < 100; i++) {
+            trial.send(ORDERS, trial.anyKey(), trial.anyKey(), trial.wallClockMs());
+            trial.pass(trial.world.between(0, trial.world.chance(0.2) ? 3_000 : 30) * MILLIS);
+          }
+          trial.pass(5 * SECONDS);
+          assertEquals(100, trial.output.size());
+        });
+  }
+
+  private static void twoTopicsBeforeOwnCount(Streams app, boolean hasCodec) {
+    KeyedStream<String, Object> orders = app.stream(ORDERS).map(JoinOrderTest::mostlyPlain);
+    Codec<Object> asText = Codecs.of(TEXT::decode, order -> TEXT.encode(order.toString()));
+    withOwnCount(hasCodec ? orders.withCodec(asText) : orders, by -> by.repartition("again"))
+        .to(OUT);
+  }
+
+  @Test
+  void valueThatCannotWaitStopsTheInstanceAndACodecGivesExactResults() {
+    var trial = new Trial(1, app -> twoTopicsBeforeOwnCount(app, false));
+    List<String> expected = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      // Each of five keys names the next key in turn.
+      String order = (i + 1) % 5 + "o" + i;
+      trial.send(ORDERS, "" + i % 5, order, YESTERDAY_MS + 1_000L * i);
+      expected.add(both(order, i == 0 ? null : (i + 4) / 5));
+    }
+    List<Throwable> stops = new ArrayList<>();
+    trial.instances.all().forEach(machine -> machine.onStop = stops::add);
+    trial.start();
+    trial.pass(200 * SECONDS);
+    assertEquals(2, stops.size());
+    assertTrue(stops.get(0).getMessage().contains("Add .withCodec(…)"), stops::toString);
+
+    trial.instances.all().forEach(machine -> machine.onStop = null);
+    trial.app = Streams.named(Shop.NAME);
+    twoTopicsBeforeOwnCount(trial.app, true);
+    trial.expectAmongFaults(expected);
+  }
+
+  private static KeyedStream<String, String> mergedWithTwoCopies(Streams app, boolean isFixed) {
+    var orders = app.stream(ORDERS);
+    var few = moved(orders.filter(order -> order.endsWith("1")), "few");
+    var many = moved(orders.filter(order -> order.endsWith("2")), "many");
+    app.partitions("few", 1);
+    var rest = orders.filter(order -> !order.endsWith("1") && !order.endsWith("2"));
+    var all = (isFixed ? rest.repartition("rest") : rest).merge(few).merge(many);
+    return join(moved(all, "by"), app.table(PRICES));
+  }
+
+  @Test
+  void taskThatHasNoStateForItsWaitingRecordsIsRefusedUntilTheyAreRepartitioned() {
+    Streams app = Streams.named(Shop.NAME);
+    mergedWithTwoCopies(app, false);
+    var refused =
+        assertThrows(GofkaException.Refused.class, () -> TestDriver.start(app, Instant.EPOCH));
+    assertTrue(
+        refused.getMessage().contains("Add .repartition(name) between filter and merge"),
+        refused.getMessage());
+
+    history(
+        fixed -> mergedWithTwoCopies(fixed, true),
+        (order, last) -> order.prices().get(named(order.value())));
   }
 
   @Test
@@ -698,7 +824,7 @@ class JoinOrderTest {
     final Map<String, String> prices = new HashMap<>();
     final Map<String, String> makers = new HashMap<>();
     final List<String> output = new ArrayList<>();
-    private final Streams app = Streams.named(Shop.NAME);
+    private Streams app = Streams.named(Shop.NAME);
     private final SimulatedCluster cluster;
     private final Instances instances;
 

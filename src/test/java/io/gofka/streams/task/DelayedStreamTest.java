@@ -5,10 +5,12 @@ import static io.gofka.streams.task.OwnedTask.list;
 import static io.gofka.streams.task.OwnedTask.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Header;
 import io.gofka.client.Topic;
 import io.gofka.client.value.Codecs;
@@ -18,7 +20,10 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Processor;
+import io.gofka.streams.StreamRecord;
 import io.gofka.streams.Streams;
+import io.gofka.streams.TestDriver;
+import io.gofka.streams.state.StoreException;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.smallrye.mutiny.Uni;
@@ -26,20 +31,24 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stream that joins its own aggregate. */
 class DelayedStreamTest {
   private static final Codec<String> TEXT = Codec.string();
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
 
   private final Streams app = Streams.named("app");
 
@@ -256,161 +265,132 @@ class DelayedStreamTest {
     assertEquals(List.of(), owner.take(TaskEffect.Warning.class));
   }
 
-  @Test
-  void valueThatIsNotPlainDoesNotWaitAndIsLoggedWithARemedy() {
-    OwnedTask owner = joinOwnCount(app.stream(Topic.ofStrings("in")).map(StringBuilder::new));
-    owner.fetch("in", "k=a@5");
-    owner.run();
-
-    String warnings = owner.take(TaskEffect.Warning.class).toString();
-    assertTrue(warnings.contains("java.lang.StringBuilder is not a plain value"), warnings);
-    assertTrue(
-        warnings.contains("add .withCodec(…) between map and leftJoin moved-count"), warnings);
-    assertEquals(list("k=a@5"), owner.output());
+  /** Tells a task that is its own only sender what it has written to its repartition topic. */
+  private static List<String> outputAfterRounds(OwnedTask owner, int rounds) {
+    List<String> output = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      owner.run();
+      SealedBatch batch = owner.commit(owner.seal());
+      output.addAll(OwnedTask.output(batch));
+      owner.fetchFrom(batch, "app.moved.repartition");
+    }
+    return output;
   }
 
-  @Test
-  void valueThatIsTooLargeForTheChangelogDoesNotWait() {
-    var large = app.stream(Topic.ofStrings("in")).map(item -> new byte[OwnedTask.MAX_RECORD_BYTES]);
-    var counts = large.map(bytes -> "").withCodec(TEXT).repartition("moved");
-    large
-        .leftJoin(counts.aggregate("n", Aggregate.count()), (bytes, count) -> "seen")
-        .to(Topic.ofStrings("out"));
-    var owner = new OwnedTask(app);
-    owner.fetch("app.moved.repartition");
-    owner.fetch("in", "k=a@5");
-
-    assertEquals(list("k=seen@5"), owner.output());
+  private static void assertStops(Executable action, String cause) {
+    String message = assertThrows(StoreException.class, action).getMessage();
+    assertTrue(message.contains(cause), message);
+    assertTrue(message.contains("Add .withCodec(…) between map"), message);
   }
 
-  @Test
-  void valueThatIsNotPlainFollowsTheRecordsThatWaitedBeforeARestart() {
-    OwnedTask owner = joinOwnCount(app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed));
-    owner.fetch("in", "k=a@7", "k=b@8");
-    assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
-    owner.openAgain();
-    owner.fetch("app.moved.repartition");
-    owner.fetch("in", "k=c@9", "k=X@5", "k=d@10");
-
-    assertEquals(list("k=a@7 k=b@8 k=c@9 k=X@5 k=d@10"), owner.output());
+  private static KeyedStream<String, String> withCounts(KeyedStream<String, ?> computed, int hops) {
+    var moved = computed.map(value -> "").withCodec(TEXT).repartition("moved");
+    var counts = (hops == 1 ? moved : moved.repartition("again")).aggregate("n", Aggregate.count());
+    return computed.leftJoin(counts, (value, count) -> value + ":" + count);
   }
 
-  @Test
-  void resultOfACallThatIsNotPlainFollowsTheRecordsThatWait() {
-    var results =
-        app.stream(Topic.ofStrings("in")).mapAsync(1, item -> Uni.createFrom().item(mixed(item)));
-    OwnedTask owner = joinOwnCount(results);
-    owner.fetch("in", "k=a@5", "k=b@6", "k=X@7", "k=c@8");
-    owner.runWithCalls(Task.Mode.ALL);
-
-    assertEquals(list("k=a@5 k=b@6 k=X@7 k=c@8"), owner.output());
-  }
-
-  @Test
-  void resultOfAWallClockTimerThatIsNotPlainFollowsTheRecordsThatWait() {
-    var reminding =
-        new Processor<String, String, Long, Object>() {
-          @Override
-          public void onRecord(String value, KeyContext<String, Long, Object> key) {
-            key.emit(value);
-            key.setWallClockTimer("X", Duration.ofMillis(10));
-          }
-
-          @Override
-          public void onTimer(String name, KeyContext<String, Long, Object> key) {
-            key.emit(mixed(name));
-          }
-        };
-    OwnedTask owner =
-        joinOwnCount(app.stream(Topic.ofStrings("in")).process("p", Codec.int64(), reminding));
-    owner.fetch("in", "k=a@5");
-    assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
-    owner.pass(20);
-
-    assertFalse(owner.run(100, Task.Mode.ALL));
-    assertEquals(list("k=a k=X"), owner.output().stream().map(each -> each.split("@")[0]).toList());
-  }
-
-  @Test
-  void fillGoesOnAfterARowWhoseResultIsNotPlain() {
-    var owner = new OwnedTask(withJoinOfTables("old"));
-    owner.task.setMayDefer(false);
-    owner.fetch("app.moved.repartition");
-    owner.fetch("left", "j=a@5", "k=X@5", "l=b@5");
-    owner.fetch("right", "j=r@5", "k=r@5", "l=r@5");
-    owner.runAndCommit();
-    owner.existingInternalTopics.add("app.added.fillstate");
-    owner.upgradeTo(withJoinOfTables("added"));
-
-    assertFalse(owner.run(100, Task.Mode.ALL));
-    assertEquals(list("j=a@5 k=X@5 l=b@5"), owner.output());
-  }
-
-  private static Streams withJoinOfTables(String name) {
-    Streams version = Streams.named("app");
-    var joined =
-        version
-            .table(Topic.ofStrings("left"))
-            .join(name, version.table(Topic.ofStrings("right")), (left, right) -> left, TEXT);
-    withOwnCount(joined.changes().map(change -> mixed(change.after())), "moved")
-        .to(Topic.ofStrings("out"));
+  private static Streams counting(
+      Function<KeyedStream<String, String>, KeyedStream<String, ?>> compute, int hops) {
+    Streams version = Streams.named("app").onFailure(FailurePolicy.skip().retries(0));
+    withCounts(compute.apply(version.stream(IN)), hops).to(OUT);
     return version;
   }
 
-  @Test
-  void batchCanEndBetweenOverdueRecordsThatMakeCalls() {
-    withOwnCount(app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed), "moved")
-        .mapAsync(1, Uni.createFrom()::item)
-        .to(Topic.ofStrings("out"));
-    var owner = new OwnedTask(app);
+  private static OwnedTask started(Streams version) {
+    var owner = new OwnedTask(version);
     owner.fetch("app.moved.repartition");
-    owner.fetch("in", "k=a@1", "k=b@2", "k=c@3", "k=d@4", "k=e@5", "k=f@6", "k=X@7");
-    owner.run();
-    owner.runWithCalls(Task.Mode.DRAIN);
-    assertEquals(list("k=a@1 k=b@2 k=c@3 k=d@4"), OwnedTask.output(owner.commit(owner.seal())));
-
-    owner.openAgain();
-    owner.fetch("app.moved.repartition");
-    owner.fetch("in", "k=X@7");
-    owner.runWithCalls(Task.Mode.ALL);
-    assertEquals(list("k=e@5 k=f@6 k=X@7"), owner.output());
+    return owner;
   }
 
   @Test
-  void callWhoseResultIsNotPlainEndsBeforeASeal() {
-    var results =
-        app.stream(Topic.ofStrings("in")).mapAsync(1, item -> Uni.createFrom().item(mixed(item)));
-    OwnedTask owner = joinOwnCount(results);
+  void inputWaitsInPlaceOfAValueThatIsNotPlainAndIsLoggedWithARemedy() {
+    OwnedTask owner = started(counting(in -> in.map(DelayedStreamTest::mixed), 1));
+    owner.fetch("in", "k=a@5", "k=b@6", "k=X@7", "k=X@8");
+
+    assertEquals(list("k=a:null@5 k=b:1@6 k=X:2@7 k=X:3@8"), outputAfterRounds(owner, 3));
+    String warnings = owner.take(TaskEffect.Warning.class).toString();
+    assertTrue(warnings.contains("AtomicReference is not a plain value"), warnings);
+    assertTrue(warnings.contains("Add .withCodec(…) between map and leftJoin n"), warnings);
+  }
+
+  @Test
+  void inputWaitsInPlaceOfAValueThatIsTooLargeForTheChangelog() {
+    String large = "x".repeat(OwnedTask.MAX_RECORD_BYTES / 2);
+    OwnedTask owner = started(counting(in -> in.map(item -> large), 1));
     owner.fetch("in", "k=a@5", "k=b@6");
-    owner.runWithCalls(Task.Mode.ALL);
-    owner.fetch("in", "k=X@7");
-    owner.run();
-    owner.take(TaskEffect.Call.class).forEach(owner::answer);
 
-    assertFalse(owner.run(100, Task.Mode.DRAIN));
-    assertEquals(list("k=a@5 k=b@6 k=X@7"), OwnedTask.output(owner.seal()));
+    assertEquals(
+        List.of("k=" + large + ":null@5", "k=" + large + ":1@6"), outputAfterRounds(owner, 3));
   }
 
   @Test
-  void overdueRecordsGoOnWhileTheCallsOfAnotherOverdueBranchAreFull() {
-    var first = app.stream(Topic.ofStrings("in")).map(DelayedStreamTest::mixed);
-    var second = app.stream(Topic.ofStrings("other")).map(DelayedStreamTest::mixed);
-    withOwnCount(first, "moved")
-        .merge(withOwnCount(second, "shifted").mapAsync(1, Uni.createFrom()::item))
-        .to(Topic.ofStrings("out"));
-    var owner = new OwnedTask(app);
-    owner.fetch("app.moved.repartition");
-    owner.fetch("app.shifted.repartition");
-    owner.fetch("other", "j=c@1", "j=d@2", "j=e@3", "j=f@4", "j=g@5");
-    owner.fetch("in", "k=a@6");
-    owner.run();
-    owner.fetch("other", "j=X@8");
-    owner.run();
-    owner.fetch("in", "k=X@7");
+  void resultsOfOneRecordStayInOrderIfOnlySomeArePlain() {
+    OwnedTask owner =
+        started(counting(in -> in.flatMap(item -> List.of("a", mixed(item), "b")), 1));
+    owner.fetch("in", "k=X@5");
 
-    assertFalse(owner.run(100, Task.Mode.ALL));
-    owner.runWithCalls(Task.Mode.ALL);
-    assertEquals(list("k=a@6 k=X@7 j=c@1 j=d@2 j=e@3 j=f@4 j=g@5 j=X@8"), owner.output());
+    assertEquals(list("k=a:null@5 k=X:null@5 k=b:null@5"), outputAfterRounds(owner, 2));
+  }
+
+  @Test
+  void heldRecordStopsTheTaskAfterAMinuteAndACodecContinuesTheQueue() {
+    OwnedTask owner = started(counting(in -> in.map(DelayedStreamTest::mixed), 1));
+    owner.fetch("in", "k=a@5", "k=X@6");
+    SealedBatch first = owner.runAndCommit();
+    owner.pass(HeldRecord.MAX_STANDSTILL_MS - 1);
+    assertEquals(List.of(), owner.output());
+    owner.pass(1);
+    assertStops(owner::run, "offset 1 of in-0");
+
+    Codec<Object> asText = Codecs.of(TEXT::decode, value -> bytes(value.toString()));
+    Streams fixed = counting(in -> in.map(DelayedStreamTest::mixed).withCodec(asText), 1);
+    owner.upgradeTo(fixed);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=X@6");
+    SealedBatch second = owner.runAndCommit();
+    assertEquals(List.of(), OwnedTask.output(second));
+    owner.upgradeTo(fixed);
+    owner.fetch("in");
+    owner.fetchFrom(first, "app.moved.repartition");
+    owner.fetchFrom(second, "app.moved.repartition");
+
+    assertEquals(list("k=a:null@5 k=X:1@6"), owner.output());
+  }
+
+  @Test
+  void resultOfACallThatIsNotPlainStopsTheTask() {
+    OwnedTask owner = started(counting(DelayedStreamTest::calling, 1));
+    owner.fetch("in", "k=X@5");
+
+    assertStops(() -> owner.runWithCalls(Task.Mode.ALL), "AtomicReference");
+  }
+
+  private static KeyedStream<String, Object> calling(KeyedStream<String, String> input) {
+    return input.mapAsync(1, item -> Uni.createFrom().item(mixed(item)));
+  }
+
+  @Test
+  void testDriverStopsWhereAnInstanceWould() {
+    for (Streams version :
+        List.of(
+            counting(DelayedStreamTest::calling, 1),
+            counting(in -> in.map(DelayedStreamTest::mixed), 2))) {
+      var driver = TestDriver.start(version, Instant.EPOCH);
+      driver.send(IN.record("k", "a"));
+
+      assertStops(() -> driver.send(IN.record("k", "X")), "AtomicReference");
+      assertEquals(List.of("a:null"), driver.take(OUT).stream().map(StreamRecord::value).toList());
+    }
+  }
+
+  @Test
+  void testDriverGoesOnWhereAnInstanceWouldHoldTheInput() {
+    var driver =
+        TestDriver.start(counting(in -> in.map(DelayedStreamTest::mixed), 1), Instant.EPOCH);
+    driver.send(IN.record("k", "X"));
+    driver.send(IN.record("k", "X"));
+
+    assertEquals(list("X:null X:1"), driver.take(OUT).stream().map(StreamRecord::value).toList());
   }
 
   /** As with {@code java Program.java}, the thread's class loader doesn't know the program. */

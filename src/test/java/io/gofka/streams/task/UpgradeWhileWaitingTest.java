@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
+import io.gofka.client.value.Codecs;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
+import io.gofka.streams.state.StoreException;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import java.util.HashMap;
@@ -98,7 +101,8 @@ class UpgradeWhileWaitingTest {
   /** The results of the first join go through a repartition topic to a second join. */
   private static Streams joiningTwice(Codec<String> codec) {
     Streams app = Streams.named("app");
-    var stream = app.stream(IN).map(String::strip).withCodec(codec);
+    var stripped = app.stream(IN).map(String::strip);
+    var stream = codec == null ? stripped : stripped.withCodec(codec);
     stream
         .leftJoin(countsOf(stream), (value, count) -> value)
         .withCodec(Codec.string())
@@ -132,6 +136,32 @@ class UpgradeWhileWaitingTest {
 
     owner.task.setMayDefer(false);
     assertEquals(7, caughtUpAtMs(next, joined, owner.runAndCommit()));
+  }
+
+  @Test
+  void senderHasNotCaughtUpWhileRecordsWaitInTheQueueFromBeforeItsCodec() {
+    var owner = waiting(joiningTwice(null), "k=a@5");
+
+    assertEquals(
+        Long.MIN_VALUE,
+        caughtUpAtMs(joiningTwice(Codec.string()), "app.joined.repartition", owner.runAndCommit()));
+  }
+
+  private static Streams skipping(Codec<String> codec) {
+    return joining(
+        app ->
+            app.onFailure(FailurePolicy.skip().retries(0)).stream(IN)
+                .map(String::strip)
+                .withCodec(codec));
+  }
+
+  @Test
+  void codecThatCannotDecodeAWaitingRecordStopsTheTaskWhateverThePolicy() {
+    Streams before = skipping(Codecs.of(OwnedTask::text, OwnedTask::bytes));
+    var owner = waiting(before, "k=a@5");
+
+    assertThrows(StoreException.class, () -> outputOf(skipping(Codec.json(String.class)), owner));
+    assertEquals(list("k=a@5"), outputOf(before, owner));
   }
 
   @Test

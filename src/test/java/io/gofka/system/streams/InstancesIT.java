@@ -14,9 +14,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
@@ -27,6 +31,7 @@ import io.smallrye.mutiny.Multi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -178,6 +183,75 @@ class InstancesIT {
     InstanceProcess back = start(WORDS, a);
     back.awaitReady();
     assertTrue(back.log().contains("doesn't use initials, letters"), back::log);
+  }
+
+  /** A JavaBean. */
+  public static final class Payment {
+    private String payee;
+    private int number;
+
+    public String getPayee() {
+      return payee;
+    }
+
+    public void setPayee(String payee) {
+      this.payee = payee;
+    }
+
+    public int getNumber() {
+      return number;
+    }
+
+    public void setNumber(int number) {
+      this.number = number;
+    }
+
+    static Payment of(String payee, int number) {
+      var payment = new Payment();
+      payment.setPayee(payee);
+      payment.setNumber(number);
+      return payment;
+    }
+
+    Payment copy() {
+      return of(payee, number);
+    }
+  }
+
+  @Test
+  void javaBeansThatJoinTheirOwnAggregateSeeAllEarlierRecords() {
+    create("beans", "payments", "counts");
+    Codec<Payment> json = Codec.json(Payment.class);
+    var payments = Topic.of(topic(app, "payments").name(), Codec.string(), json);
+    Map<String, List<String>> expected = new HashMap<>();
+    List<NewRecord> records = new ArrayList<>();
+    for (int i = 0; i < 2_000; i++) {
+      // Each of 20 accounts pays its neighbor in turn.
+      String payer = "a" + i % 20;
+      var payment = Payment.of("a" + (i + 1) % 20, i);
+      records.add(payments.record(payer, payment).timestamp(lastMonth.plusSeconds(i)));
+      expected
+          .computeIfAbsent(payer, any -> new ArrayList<>())
+          .add(i + ":" + (i == 0 ? null : (i + 19) / 20));
+    }
+    send(records.stream());
+    Streams program = Streams.named(app);
+    var copies = program.stream(payments).map(Payment::copy);
+    var received =
+        copies
+            .withCodec(json)
+            .keyBy("by-payee", Payment::getPayee, Codec.string())
+            .aggregate("received", Aggregate.count());
+    copies
+        .leftJoin(received, (payment, count) -> payment.getNumber() + ":" + count)
+        .to(topic(app, "counts"));
+
+    program.on(kafka).start();
+
+    Await.until(
+        "each payment has a result",
+        () -> values("counts").values().stream().mapToInt(List::size).sum() >= records.size());
+    assertEquals(expected, values("counts"));
   }
 
   private void create(String application, String... topics) {

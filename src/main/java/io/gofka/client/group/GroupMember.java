@@ -186,6 +186,11 @@ public final class GroupMember {
     return state;
   }
 
+  /** Whether its partitions can't have moved because it was silent. Only in classic groups. */
+  public boolean isConfirmed() {
+    return choice.isClassic() && classicCore.isConfirmed(nowMs());
+  }
+
   /** Joins, now or as soon as the group can be reached. */
   public void join() {
     if (ended) {

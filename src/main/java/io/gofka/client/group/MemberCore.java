@@ -95,6 +95,9 @@ final class MemberCore implements ProtocolCore {
 
   private long sentMs;
 
+  /** Until this time, no other member can have got the partitions that it has. */
+  private long ownsUntilMs = Long.MIN_VALUE;
+
   /** Why it joins, in words. */
   private String reason = "it has started";
 
@@ -130,6 +133,11 @@ final class MemberCore implements ProtocolCore {
 
   Ownership ownership() {
     return ownership;
+  }
+
+  /** Whether the group can't have gone on without this member because it was silent. */
+  boolean isConfirmed(long now) {
+    return now < ownsUntilMs;
   }
 
   @Override
@@ -228,7 +236,7 @@ final class MemberCore implements ProtocolCore {
         toTurn,
         now,
         () -> {
-          confirmedMs = sentMs;
+          confirm();
           turns.heartbeatLater(now);
         });
   }
@@ -332,8 +340,14 @@ final class MemberCore implements ProtocolCore {
     effects.add(new Sync(turn, next, joined.assignor(), plan.assignments()));
   }
 
-  private void synced(Assignment answer) {
+  /** No rebalance had begun when the request was sent, so both timeouts run from then or later. */
+  private void confirm() {
     confirmedMs = sentMs;
+    ownsUntilMs = sentMs + Math.min(settings.sessionTimeoutMs(), settings.rebalanceTimeoutMs());
+  }
+
+  private void synced(Assignment answer) {
+    confirm();
     become(State.STABLE);
     if (generationId < 0 && !joined.assigns()) {
       compareWithEarlier(answer);

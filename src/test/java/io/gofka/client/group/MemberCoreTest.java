@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.group.ConsumerProtocol.Assignment;
@@ -106,6 +107,24 @@ class MemberCoreTest {
   private void heartbeatRefused(ErrorCode error) {
     tick(SETTINGS.heartbeatIntervalMs());
     effects = core.onRefused(the(Heartbeat.class).turn(), error, nowMs);
+  }
+
+  // ---- being confirmed
+
+  @Test
+  void memberIsConfirmedForASessionFromTheSendingOfItsLastAcceptedHeartbeat() {
+    assertFalse(core.isConfirmed(nowMs));
+    owning(1, 0);
+    assertTrue(core.isConfirmed(nowMs));
+
+    tick(SETTINGS.heartbeatIntervalMs());
+    long sessionEndMs = nowMs + SETTINGS.sessionTimeoutMs();
+    nowMs += 20_000;
+    effects = core.onHeartbeat(the(Heartbeat.class).turn(), nowMs);
+    heartbeatRefused(ErrorCode.REBALANCE_IN_PROGRESS);
+
+    assertTrue(core.isConfirmed(sessionEndMs - 1));
+    assertFalse(core.isConfirmed(sessionEndMs));
   }
 
   // ---- joining

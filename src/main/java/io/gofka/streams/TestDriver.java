@@ -16,6 +16,9 @@ import java.util.List;
  * method throws what has failed. Operator, topic and offset are in its message, or in a suppressed
  * exception.
  *
+ * <p>Where an instance stops because a key is in another partition than the records that it has to
+ * meet, {@link #send} throws the same failure.
+ *
  * <p>{@link #send} and {@link #take} throw {@link IllegalArgumentException} for a topic that the
  * application neither reads nor writes.
  *

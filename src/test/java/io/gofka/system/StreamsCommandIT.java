@@ -24,6 +24,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +134,34 @@ class StreamsCommandIT {
       assertEquals(List.of(1L, 1L), firstCounts(kafka, 2), "the folder's count is gone");
       second.close();
       assertEquals(2, skipped(), "the counts have begun again");
+    }
+  }
+
+  @Test
+  void inputThatWasDeletedUnreadStopsTheApplicationUntilTheNamedCommandHasRun() {
+    Topic<String, String> clicks = Topic.ofStrings("clicks");
+    Streams app = Streams.named("clicks-seen");
+    var counts = app.stream(clicks).aggregate("counts", Aggregate.count());
+    try (Gofka kafka = Gofka.connect(FIXTURE.bootstrap())) {
+      await(kafka.admin().ensureTopic(clicks.name(), 1));
+      await(kafka.send(clicks.record("a", "counted")));
+      RunningStreams first = app.on(kafka).start();
+      Await.until("it has counted", () -> await(first.get(counts, "a")).isPresent());
+      first.close();
+      await(kafka.send(clicks.record("a", "deleted")));
+      await(kafka.send(clicks.record("a", "kept")));
+      await(await(kafka.admin().planDeleteRecords(clicks.name(), Position.offset(2))).apply());
+
+      RunningStreams stopped = app.on(kafka).start();
+      String message =
+          assertThrows(GofkaException.Refused.class, () -> await(stopped.closed())).getMessage();
+      gofka(0, message.replaceAll(".* run: gofka (.*?)\\. Or .*", "$1 --yes"));
+
+      RunningStreams again = app.on(kafka).start();
+      Await.until("it has counted on", () -> await(again.get(counts, "a")).orElseThrow() > 1);
+      assertEquals(Optional.of(2L), await(again.get(counts, "a")));
+      again.close();
+      gofka(0, "streams reset clicks-seen --yes"); // The other test lists all applications.
     }
   }
 }

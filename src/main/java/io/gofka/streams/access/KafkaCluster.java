@@ -114,7 +114,10 @@ final class KafkaCluster implements ClusterAccess {
     return new TopicShape(
         partitions,
         limit - FORMAT_BYTES - limit / BYTES_PER_ADDED_BYTE,
-        value(all, "cleanup.policy").orElse("").contains("delete"));
+        value(all, "cleanup.policy").orElse("").contains("delete"),
+        value(all, "delete.retention.ms")
+            .map(Long::valueOf)
+            .orElse(TopicShape.DEFAULT_DELETE_RETENTION_MS));
   }
 
   private static Optional<String> value(Map<String, Setting> all, String key) {

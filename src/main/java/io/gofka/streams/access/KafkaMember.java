@@ -55,6 +55,11 @@ final class KafkaMember implements Member, OwnAssignor {
   }
 
   @Override
+  public boolean isConfirmed() {
+    return member.isConfirmed();
+  }
+
+  @Override
   public void joinAgain() {
     member.joinAgain("its tasks or their state have changed");
   }

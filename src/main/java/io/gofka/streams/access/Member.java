@@ -61,6 +61,12 @@ public interface Member {
     return false;
   }
 
+  /**
+   * Whether its session can't have ended: the coordinator has accepted a heartbeat that was sent
+   * within the session timeout. Otherwise other members may have its partitions already.
+   */
+  boolean isConfirmed();
+
   /** Begins another round, or one more after that which is under way. */
   void joinAgain();
 

@@ -34,6 +34,7 @@ import io.gofka.streams.task.FillOffsets;
 import io.gofka.streams.task.GlobalRows;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.InstanceStatus;
+import io.gofka.streams.task.KeySample;
 import io.gofka.streams.task.Now;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
@@ -71,6 +72,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
   private final List<Task> tasks = new ArrayList<>();
   private final Map<TaskId, Set<TopicPartition>> inputs = new HashMap<>();
   private TaskSetup setup;
+  private KeySample keys;
   private BlockingCalls calls;
   private Now now;
   private int keylessTurn;
@@ -125,6 +127,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
 
   private void openTasks() {
     tasks.clear();
+    keys = new KeySample(setup.layout());
     calls = new BlockingCalls();
     for (TaskId id : setup.layout().tasks()) {
       Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
@@ -135,7 +138,9 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
           .forEach(input -> offsets.put(input, InputOffset.at(0)));
       offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
       inputs.put(id, offsets.keySet());
-      tasks.add(new Task(id, setup, offsets, now));
+      Task task = new Task(id, setup, offsets, now);
+      task.checkKeysBy(keys);
+      tasks.add(task);
     }
     isBroken = false;
   }
@@ -211,7 +216,9 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
     boolean hasCommitted = false;
     for (boolean goesOn = true; goesOn; ) {
       goesOn = task.run(now, 1, Task.Mode.ALL);
-      task.takeEffects().forEach(effect -> carryOut(task, effect));
+      List<TaskEffect> effects = task.takeEffects();
+      effects.forEach(effect -> carryOut(task, effect));
+      goesOn |= effects.contains(new TaskEffect.SampleNeeded());
       if (task.canSeal() && task.hasSomething(now.nowMs())) {
         task.onCommitted(topics.commit(task.seal(now), now.timestampMs()), now);
         hasCommitted = true;
@@ -219,6 +226,17 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
       goesOn = goesOn || calls.awaitOne(now) || task.wakeAtMs() <= now.nowMs();
     }
     return hasCommitted;
+  }
+
+  private void updateKeySample() {
+    List<StoredRecord> records = new ArrayList<>();
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    for (TopicPartition partition : keys.partitions()) {
+      List<StoredRecord> next = topics.from(partition, keys.endOffset(partition));
+      records.addAll(next);
+      ends.put(partition, keys.endOffset(partition) + next.size());
+    }
+    keys.update(records, ends);
   }
 
   private void warnOnce(Object subject, String text) {
@@ -234,6 +252,9 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
       warnOnce(warning.subject(), warning.text());
     } else if (effect instanceof TaskEffect.KeyMissing missing) {
       warnOnce(missing.operator(), missing.text());
+    } else if (effect instanceof TaskEffect.SampleNeeded) {
+      updateKeySample();
+      task.onSampleUpdated();
     } else if (effect instanceof TaskEffect.Stopped stopped) {
       rethrow(stopped.cause(), stopped.problem());
     }

@@ -3,21 +3,28 @@ package io.gofka.streams.instance;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.task.Fetched;
+import io.gofka.streams.task.TopicShape;
 import java.time.Instant;
 import java.util.Optional;
 
 /** When local state can be brought up to date from its topic, and when it must be thrown away. */
 final class Checkpoints {
   /** The {@code delete.retention.ms} of changelogs, and Kafka's default. */
-  static final long TOMBSTONES_KEPT_MS = 86_400_000;
+  static final long TOMBSTONES_KEPT_MS = TopicShape.DEFAULT_DELETE_RETENTION_MS;
 
   private Checkpoints() {}
 
-  static boolean isTooOld(Checkpoint checkpoint, long timestampMs) {
-    return timestampMs - checkpoint.timestampMs() > TOMBSTONES_KEPT_MS / 2;
+  /** A longer setting doesn't count, since it may have been raised only a moment ago. */
+  static long tombstonesKeptMs(TopicShape topic) {
+    return Math.min(topic.deleteRetentionMs(), TOMBSTONES_KEPT_MS);
   }
 
-  static Optional<String> whyUseless(Checkpoint checkpoint, LogEnds log, long timestampMs) {
+  static boolean isTooOld(Checkpoint checkpoint, long keptMs, long timestampMs) {
+    return timestampMs - checkpoint.timestampMs() > keptMs / 2;
+  }
+
+  static Optional<String> whyUseless(
+      Checkpoint checkpoint, LogEnds log, long keptMs, long timestampMs) {
     if (!checkpoint.topicId().equals(log.topicId())) {
       return Optional.of("the topic has been deleted and made again");
     }
@@ -26,7 +33,7 @@ final class Checkpoints {
           "it is at offset %s, and the topic goes from %s to %s"
               .formatted(checkpoint.offset(), log.logStartOffset(), log.highWatermark()));
     }
-    return isTooOld(checkpoint, timestampMs)
+    return isTooOld(checkpoint, keptMs, timestampMs)
         ? Optional.of(
             "it was last up to date at %s, and tombstones may have been removed since"
                 .formatted(Instant.ofEpochMilli(checkpoint.timestampMs())))

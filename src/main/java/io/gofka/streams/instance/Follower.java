@@ -14,6 +14,9 @@ final class Follower implements Readers.Reader {
   /** So often a checkpoint is written although only its time has changed. */
   private static final long RENEW_EVERY_MS = 60_000;
 
+  /** A shorter time would let each pause of a broker cost a restore. */
+  private static final long MIN_TOMBSTONES_KEPT_MS = 120_000;
+
   interface Target {
     /** On a worker. Repeated after {@code Unavailable}. */
     void write(List<StoredRecord> records, Checkpoint checkpoint);
@@ -33,6 +36,8 @@ final class Follower implements Readers.Reader {
   private Checkpoint fetched;
   private Checkpoint stored;
   private long lastStableOffset;
+  private long tombstonesKeptMs;
+  private boolean hasReachedEnd;
   private boolean isWriting;
 
   Follower(
@@ -44,7 +49,11 @@ final class Follower implements Readers.Reader {
     this.target = target;
   }
 
-  void start(Checkpoint from, LogEnds log) {
+  /**
+   * @param keptMs for how long the topic keeps tombstones
+   */
+  void start(Checkpoint from, LogEnds log, long keptMs) {
+    tombstonesKeptMs = Math.max(keptMs, MIN_TOMBSTONES_KEPT_MS);
     fetched = from;
     stored = from;
     lastStableOffset = log.lastStableOffset();
@@ -62,13 +71,16 @@ final class Follower implements Readers.Reader {
 
   @Override
   public void onFetched(Fetched answer) {
-    if (Checkpoints.isTooOld(fetched, answer.asked().timestampMs())) {
+    // A long restore would never end if it began again after a short time.
+    long keptMs = hasReachedEnd ? tombstonesKeptMs : Checkpoints.TOMBSTONES_KEPT_MS;
+    if (Checkpoints.isTooOld(fetched, keptMs, answer.asked().timestampMs())) {
       target.onGap();
       return;
     }
     unwritten.addAll(answer.records());
     fetched = Checkpoints.after(fetched, answer);
     lastStableOffset = answer.lastStableOffset();
+    hasReachedEnd |= answer.position() >= lastStableOffset;
     maybeWrite();
   }
 

@@ -6,6 +6,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.task.GlobalRows;
 import io.vertx.core.Future;
@@ -17,11 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 
-/** Loads the global tables of an instance, and keeps them up to date. */
+/**
+ * Loads the global tables of an instance, and keeps them up to date. A table that may have missed
+ * deletions is thrown away and loaded again; tasks and queries wait meanwhile.
+ */
 final class GlobalTables {
   private static final Logger LOG = Loggers.of(GlobalTables.class);
   private static final long AFTER_GAP_MS = 1_000;
@@ -32,15 +35,23 @@ final class GlobalTables {
   private final LocalStates states;
   private final Workers workers;
   private final Readers readers;
+  private final QueryRouter queries;
   private final List<Table> tables = new ArrayList<>();
+  private Runnable beforeReload = () -> {};
 
   GlobalTables(
-      Scope scope, ClusterAccess access, Topics topics, LocalStates states, Workers workers) {
+      Scope scope,
+      ClusterAccess access,
+      Topics topics,
+      LocalStates states,
+      Workers workers,
+      QueryRouter queries) {
     this.scope = scope;
     this.access = access;
     this.topics = topics;
     this.states = states;
     this.workers = workers;
+    this.queries = queries;
     this.readers = new Readers(scope, access);
     topics.layout().topology().globalTables().forEach(topic -> tables.add(new Table(topic)));
   }
@@ -48,7 +59,20 @@ final class GlobalTables {
   /** Completes when the store has all that was committed before. */
   Future<?> load() {
     tables.forEach(Table::follow);
+    return loaded();
+  }
+
+  /** Completes when no table is being loaded. */
+  Future<?> loaded() {
     return Future.all(tables.stream().map(table -> table.loaded.future()).toList());
+  }
+
+  /**
+   * @param closeTasks after it, no task may commit what it looks up until the tables are {@link
+   *     #loaded}
+   */
+  void beforeReload(Runnable closeTasks) {
+    beforeReload = closeTasks;
   }
 
   /** Also follows partitions that have been added. */
@@ -63,24 +87,17 @@ final class GlobalTables {
         .anyMatch(table -> GlobalRows.rowsOf(table.topic.name()).topic().equals(state.topic()));
   }
 
-  /** The states in which their rows are. */
-  Set<TopicPartition> rows() {
-    return tables.stream()
-        .map(table -> GlobalRows.rowsOf(table.topic.name()))
-        .collect(Collectors.toSet());
-  }
-
   private final class Table {
     final TypedTopic<?, ?> topic;
-    final Promise<Void> loaded = Promise.promise();
+    Promise<Void> loaded = Promise.promise();
     private final Workers.Lane lane = workers.newLane();
     private final Map<TopicPartition, Follower> followers = new LinkedHashMap<>();
 
-    /** Their logs may have the offset of their checkpoints again, with other records before it. */
-    private final Set<TopicPartition> withGap = ConcurrentHashMap.newKeySet();
-
     List<TopicPartition> partitions = List.of();
     private Scope following = scope.inner();
+
+    /** Lasts while queries may read the rows. */
+    private Scope readable = scope.inner();
 
     /** Used only in the lane. */
     private boolean hasWarnedOfMissingKey;
@@ -99,52 +116,88 @@ final class GlobalTables {
 
     private void follow(Map<TopicPartition, LogEnds> logs) {
       long timestampMs = scope.now().timestampMs();
-      boolean isInUse = loaded.future().isComplete();
       following.when(
-          lane.run(() -> checkpoints(new TreeMap<>(logs), isInUse, timestampMs)),
-          checkpoints -> {
-            checkpoints.forEach(
-                (partition, from) -> {
-                  Follower follower =
-                      new Follower(partition, following, readers, lane, target(partition, logs));
-                  followers.put(partition, follower);
-                  follower.start(from, logs.get(partition));
-                });
-            onProgress(logs);
+          lane.run(() -> whyUseless(new TreeMap<>(logs), timestampMs)),
+          useless -> {
+            if (useless.isPresent()) {
+              discard(useless.get());
+            }
+            following.when(
+                lane.run(() -> checkpoints(logs, timestampMs)),
+                checkpoints -> follow(checkpoints, logs));
           });
     }
 
+    private void follow(
+        Map<TopicPartition, Checkpoint> checkpoints, Map<TopicPartition, LogEnds> logs) {
+      checkpoints.forEach(
+          (partition, from) -> {
+            Follower follower =
+                new Follower(partition, following, readers, lane, target(partition, logs));
+            followers.put(partition, follower);
+            follower.start(from, logs.get(partition), tombstonesKeptMs());
+          });
+      onProgress(logs);
+    }
+
+    private TopicPartition rows() {
+      return GlobalRows.rowsOf(topic.name());
+    }
+
+    private long tombstonesKeptMs() {
+      return Checkpoints.tombstonesKeptMs(topics.shape(topic.name()).orElseThrow());
+    }
+
     /** The rows of all partitions lie together, so they can only be thrown away together. */
+    private Optional<String> whyUseless(Map<TopicPartition, LogEnds> logs, long timestampMs) {
+      if (states.checkpoint(rows()).isEmpty()) {
+        return Optional.empty();
+      }
+      return logs.keySet().stream()
+          .flatMap(
+              partition ->
+                  states
+                      .checkpoint(GlobalRows.checkpointOf(partition))
+                      .flatMap(
+                          stored ->
+                              Checkpoints.whyUseless(
+                                  stored, logs.get(partition), tombstonesKeptMs(), timestampMs))
+                      .stream())
+          .findFirst();
+    }
+
     private Map<TopicPartition, Checkpoint> checkpoints(
-        Map<TopicPartition, LogEnds> logs, boolean isInUse, long timestampMs) {
-      TopicPartition rows = GlobalRows.rowsOf(topic.name());
+        Map<TopicPartition, LogEnds> logs, long timestampMs) {
       Map<TopicPartition, Checkpoint> all = new TreeMap<>();
       logs.forEach(
           (partition, log) -> {
-            Optional<Checkpoint> stored = states.checkpoint(GlobalRows.checkpointOf(partition));
-            Optional<String> useless =
-                stored
-                    .flatMap(checkpoint -> Checkpoints.whyUseless(checkpoint, log, timestampMs))
-                    .or(
-                        () ->
-                            Optional.of("its topic can't be followed")
-                                .filter(why -> withGap.contains(partition)));
-            if (useless.isPresent() && isInUse) {
-              LOG.warn(
-                  "The global table of {} is read again from its beginning, and may keep deleted rows until its local state is deleted: {}",
-                  partition,
-                  useless.get());
-            } else {
-              useless.ifPresent(why -> states.drop(rows, why));
+            TopicPartition stored = GlobalRows.checkpointOf(partition);
+            if (states.checkpoint(rows()).isEmpty()) {
+              states.drop(stored, "it has no rows");
             }
-            stored.filter(any -> useless.isEmpty()).ifPresent(from -> all.put(partition, from));
+            all.put(
+                partition,
+                states.checkpoint(stored).orElse(Checkpoints.atBeginning(log, timestampMs)));
           });
-      if (states.checkpoint(rows).isEmpty()) {
-        all.clear();
-        logs.keySet().forEach(each -> states.drop(GlobalRows.checkpointOf(each), "it has no rows"));
-      }
-      logs.forEach((each, log) -> all.putIfAbsent(each, Checkpoints.atBeginning(log, timestampMs)));
       return all;
+    }
+
+    private void reload(String why) {
+      following.end();
+      following = scope.inner();
+      discard(why);
+      following.later(AFTER_GAP_MS, this::follow);
+    }
+
+    private void discard(String why) {
+      if (loaded.future().isComplete()) {
+        LOG.warn(
+            "The global table {} is loaded again, and tasks wait for it: {}", topic.name(), why);
+        loaded = Promise.promise();
+        readable.end();
+        beforeReload.run();
+      }
+      scope.when(lane.run(Executors.callable(() -> states.drop(rows(), why))), dropped -> {});
     }
 
     private Follower.Target target(TopicPartition partition, Map<TopicPartition, LogEnds> logs) {
@@ -161,15 +214,13 @@ final class GlobalTables {
 
         @Override
         public void onProgress() {
-          withGap.remove(partition);
           Table.this.onProgress(logs);
         }
 
         @Override
         public void onGap() {
-          following.end();
-          withGap.add(partition);
-          scope.later(AFTER_GAP_MS, Table.this::follow);
+          // Also if the log has that offset again by now: it may have other records there.
+          reload(partition + " can't be followed from the last offset that was read");
         }
       };
     }
@@ -179,6 +230,9 @@ final class GlobalTables {
           && partitions.stream()
               .allMatch(
                   each -> followers.get(each).offset() >= logs.get(each).lastStableOffset())) {
+        readable = scope.inner();
+        readable.atEnd(
+            queries.onReadable(Set.of(rows()), asked -> Future.succeededFuture(states.store())));
         loaded.complete();
       }
     }

@@ -128,15 +128,13 @@ public final class Instance {
   }
 
   private void loadGlobalTables(LocalStates states, String id) {
-    GlobalTables globals = new GlobalTables(working, access, topics, states, workers);
+    GlobalTables globals = new GlobalTables(working, access, topics, states, workers, queries);
     statusTopic.report(id, topology.graph(), this::status, warnings);
     topics.onChanged(globals::onTopicsChanged);
     working.when(globals.load(), loaded -> join(states, globals, id));
   }
 
   private void join(LocalStates states, GlobalTables globals, String id) {
-    working.atEnd(
-        queries.onReadable(globals.rows(), asked -> Future.succeededFuture(states.store())));
     Membership membership = new Membership(options.parallelism(), options.standbys(), startedAtMs);
     tasks = new LocalTasks(working, membership, topics, states);
     member = access.join(topics.inputs(), options.instanceId(), tasks);
@@ -145,6 +143,9 @@ public final class Instance {
         new Parts(
             threads,
             access,
+            member,
+            globals,
+            new KeySampler(working, access, topics.layout(), options.startAt(), workers.newLane()),
             options,
             topics,
             workers,
@@ -163,6 +164,7 @@ public final class Instance {
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);
+    globals.beforeReload(tasks::openAgain);
     TaskMeters.start(access.observer().meters(), topology.name(), working, this::status);
     parts.committer().start();
     parts.committed().start();

@@ -123,6 +123,13 @@ final class LocalTasks implements Member.Listener {
     follow();
   }
 
+  /** Closes the tasks that process records, and opens those again that aren't leaving. */
+  void openAgain() {
+    tasks.values().stream()
+        .filter(task -> task.role() != LocalTask.Role.STANDBY)
+        .forEach(LocalTask::begin);
+  }
+
   @Override
   public byte[] userData() {
     Map<TopicPartition, Long> offsets = new HashMap<>();

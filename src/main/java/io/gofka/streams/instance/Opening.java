@@ -2,7 +2,6 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
-import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.KeyRange;
@@ -16,9 +15,9 @@ import io.gofka.streams.topology.TaskId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 
 /**
  * The one way to open a task: for a start, a move, a standby that takes over, and a failure.
@@ -28,8 +27,6 @@ import org.slf4j.Logger;
  * belongs to these offsets, so their ends are asked for afterwards.
  */
 final class Opening {
-  private static final Logger LOG = Loggers.of(Opening.class);
-
   /** Called while the scope lasts. */
   interface Listener extends RunningTask.Owner {
     void onRestoring(long lag);
@@ -70,6 +67,10 @@ final class Opening {
   }
 
   void start() {
+    scope.when(parts.globals().loaded(), loaded -> askForOffsets());
+  }
+
+  private void askForOffsets() {
     scope.when(
         parts.committer().settled(id),
         settled ->
@@ -127,19 +128,15 @@ final class Opening {
     }
     if (at.offset() > log.highWatermark()) {
       throw new GofkaException.Refused(
-          "%s has read %s up to offset %s, but it ends at %s: the topic has been made again, or has lost records. Set the offsets of the group %1$s, or compute everything again after: gofka streams reset %1$s"
-              .formatted(layout.topology().name(), input, at.offset(), log.highWatermark()),
+          "%s has read %s up to offset %s, but it ends at %s: the topic has been made again, or has lost records. To keep the state, stop all instances and choose where to go on: gofka groups reset %1$s --topic %5$s --partition %6$s --to POSITION. Or compute everything again after: gofka streams reset %1$s"
+              .formatted(
+                  layout.topology().name(),
+                  input,
+                  at.offset(),
+                  log.highWatermark(),
+                  input.topic(),
+                  input.partition()),
           null);
-    }
-    if (at.offset() < log.logStartOffset()) {
-      LOG.warn(
-          "{}: the offsets {} to {} of {} were deleted before they were read. Task {} goes on behind them",
-          layout.topology().name(),
-          at.offset(),
-          log.logStartOffset() - 1,
-          input,
-          id);
-      return new InputOffset(log.logStartOffset(), at.timeMs(), at.byClock(), at.waiting());
     }
     return at;
   }
@@ -163,22 +160,30 @@ final class Opening {
                   for (TopicPartition input : FillOffsets.toReadAgain(id, setup, committed)) {
                     offsets.put(input, InputOffset.at(logs.get(input).logStartOffset()));
                   }
-                  return new Task(id, setup, offsets, parts.threads().now());
+                  return DeletedInput.isIn(offsets, logs)
+                      ? Optional.<Task>empty()
+                      : Optional.of(new Task(id, setup, offsets, parts.threads().now()));
                 }),
-        task -> {
-          RunningTask running =
-              new RunningTask(
-                  task,
-                  changelogs,
-                  List.copyOf(inputs.keySet()),
-                  scope,
-                  parts,
-                  listener,
-                  this::onFailure);
-          running.start(offsets);
-          listener.onOpened(running);
-        },
+        task ->
+            task.ifPresentOrElse(
+                opened -> run(opened, offsets),
+                () -> DeletedInput.explain(offsets, logs, scope, parts, this::onFailure)),
         this::onFailure);
+  }
+
+  private void run(Task task, Map<TopicPartition, InputOffset> offsets) {
+    task.checkKeysBy(parts.keys().sample());
+    RunningTask running =
+        new RunningTask(
+            task,
+            changelogs,
+            List.copyOf(inputs.keySet()),
+            scope,
+            parts,
+            listener,
+            this::onFailure);
+    running.start(offsets);
+    listener.onOpened(running);
   }
 
   /**

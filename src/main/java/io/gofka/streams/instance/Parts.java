@@ -1,6 +1,7 @@
 package io.gofka.streams.instance;
 
 import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.QueryRouter;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,9 @@ import java.util.function.Consumer;
 record Parts(
     Threads threads,
     ClusterAccess access,
+    Member member,
+    GlobalTables globals,
+    KeySampler keys,
     InstanceOptions options,
     Topics topics,
     Workers workers,

@@ -96,7 +96,8 @@ final class Restore {
       LogEnds log = ends.get(changelog);
       states
           .checkpoint(changelog)
-          .flatMap(checkpoint -> Checkpoints.whyUseless(checkpoint, log, timestampMs))
+          .flatMap(
+              checkpoint -> Checkpoints.whyUseless(checkpoint, log, keptMs(changelog), timestampMs))
           .ifPresent(why -> states.drop(changelog, why));
       if (states.checkpoint(changelog).isEmpty()) {
         states.write(
@@ -139,7 +140,11 @@ final class Restore {
         };
     Follower follower = new Follower(changelog, scope, parts.changelogs(), lane, target);
     followers.put(changelog, follower);
-    follower.start(from, logs.get(changelog));
+    follower.start(from, logs.get(changelog), keptMs(changelog));
+  }
+
+  private long keptMs(TopicPartition changelog) {
+    return Checkpoints.tombstonesKeptMs(parts.topics().shape(changelog.topic()).orElseThrow());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.query.LocalState;
 import io.gofka.streams.query.Question;
 import io.gofka.streams.state.Store;
 import io.gofka.streams.task.InputOffset;
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
  * A {@link Task} from the loop's side, from its opening until its scope ends: collects its events,
  * gives it turns, and carries out its effects. The task itself is only touched in its lane.
  */
-final class RunningTask {
+final class RunningTask implements LocalState {
   /** So that its status and its marks are up to date, also when nothing comes. */
   private static final long TURN_EVERY_MS = 1_000;
 
@@ -126,7 +127,7 @@ final class RunningTask {
       inputs.add(input);
       parts.inputs().add(partition, offsets.get(partition).offset(), input, reading);
     }
-    scope.atEnd(parts.queries().onReadable(changelogs, this::committed));
+    scope.atEnd(parts.queries().onReadable(changelogs, this));
     wake();
   }
 
@@ -145,7 +146,8 @@ final class RunningTask {
   }
 
   /** Needs no turn between commits, so a slow function doesn't hold up queries then. */
-  private Future<Store> committed(Question question) {
+  @Override
+  public Future<Store> committed(Question question) {
     if (!isStoreBehind) {
       return Future.succeededFuture(parts.states().store());
     }
@@ -153,6 +155,11 @@ final class RunningTask {
     questions.add(asked);
     wake();
     return asked.answer().future();
+  }
+
+  @Override
+  public boolean mayHaveMoved() {
+    return !parts.member().isConfirmed();
   }
 
   void seal() {
@@ -287,6 +294,11 @@ final class RunningTask {
     }
   }
 
+  private void onSampleUpdated() {
+    tell(Task::onSampleUpdated);
+    wake();
+  }
+
   private void logOnce(TimeWait wait) {
     if (loggedWaits.add(wait.reason())) {
       parts.warnings().inform(wait.reason(), "Windows and timers wait: " + wait.text());
@@ -314,6 +326,8 @@ final class RunningTask {
         parts.warnings().warn(missing.operator(), missing.text(), Optional.empty());
       } else if (effect instanceof TaskEffect.TopicNeeded needed) {
         scope.when(parts.topics().known(needed.topic()), done -> wake());
+      } else if (effect instanceof TaskEffect.SampleNeeded) {
+        scope.when(parts.keys().update(), done -> onSampleUpdated());
       } else if (effect instanceof TaskEffect.BacklogNeeded needed) {
         parts.backlog().ask(this, needed.isUrgent());
       } else if (effect instanceof TaskEffect.Stopped stopped) {

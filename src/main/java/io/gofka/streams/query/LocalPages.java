@@ -39,8 +39,13 @@ final class LocalPages {
     };
   }
 
+  /** Whether a read that begins now sees all that any instance has committed. */
   boolean isReadable(TopicPartition changelog) {
-    return readable.containsKey(changelog);
+    return readable.containsKey(changelog) && !mayHaveMoved(changelog);
+  }
+
+  boolean mayHaveMoved(TopicPartition changelog) {
+    return readable.containsKey(changelog) && readable.get(changelog).state.mayHaveMoved();
   }
 
   /**

@@ -10,4 +10,9 @@ public interface LocalState {
    * fails when the task is closed first.
    */
   Future<Store> committed(Question question);
+
+  /** On the loop. Whether another instance may have the task, and may have changed its state. */
+  default boolean mayHaveMoved() {
+    return false;
+  }
 }

@@ -304,6 +304,10 @@ public final class QueryRouter implements StateReader {
       if (assigned == null) {
         return "this instance hasn't joined its group yet";
       }
+      if (pages.mayHaveMoved(question.changelog())) {
+        return "this instance hasn't heard from its group's coordinator for session.timeout.ms, so the task with %s may have moved. Ask another instance, or see: gofka streams %s"
+            .formatted(question.changelog(), application);
+      }
       return isLocal()
           ? "the task with %s is being restored, or can't commit".formatted(question.changelog())
           : "no instance runs the task with %s, or the broker is away. See: gofka streams %s"

@@ -34,10 +34,12 @@ public interface TypedQueries extends Queries {
   default <K, V> Uni<Optional<V>> get(Table<K, V> table, K key) {
     TableView<K, ?, V> view = DescribedTable.of(table).view();
     Datum<K> asked = Datum.key(Objects.requireNonNull(key, "key"), view.keyCodec());
+    var ranges = new Ranges(reader(), view.changelog());
     return reader()
         .repeating(
-            new Ranges(reader(), view.changelog())
-                .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
+            ranges
+                .ofKey(
+                    asked, partition -> ranges.in(partition, KeyRange.only(view.storedKey(asked))))
                 .map(
                     entries ->
                         entries.stream().findFirst().map(entry -> view.row(key, entry.value()))));

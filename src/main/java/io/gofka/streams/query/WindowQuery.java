@@ -11,7 +11,6 @@ import io.gofka.streams.state.TimedEntry;
 import io.gofka.streams.state.TimedKey;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
@@ -26,34 +25,37 @@ import java.util.stream.Stream;
 record WindowQuery<K, A>(
     Ranges ranges, WindowState<K, ?, A> state, Datum<K> key, long fromMs, long toMs) {
   Multi<Window<K, A>> windows() {
+    return ranges
+        .reader()
+        .repeating(ranges.ofKey(key, this::windowsIn))
+        .onItem()
+        .transformToMulti(windows -> Multi.createFrom().iterable(windows));
+  }
+
+  private Uni<List<Window<K, A>>> windowsIn(int partition) {
     long sizeMs = state.shape().sizeMs();
     long lastEndMs =
         state.shape().type() == WindowShape.Type.SESSION ? Times.FOREVER_MS : toMs + sizeMs;
     Uni<List<TimedEntry>> slices =
         state.shape().type() == WindowShape.Type.SLIDING
-            ? read(EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
+            ? read(partition, EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
             : Uni.createFrom().item(List.of());
-    return ranges
-        .reader()
-        .repeating(
-            slices.chain(
-                parts ->
-                    read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
-                        .chain(
-                            open ->
-                                read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
-                                    .map(closed -> combine(open, parts, closed)))))
-        .onItem()
-        .transformToMulti(windows -> Multi.createFrom().iterable(windows));
+    return slices.chain(
+        parts ->
+            read(partition, EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
+                .chain(
+                    open ->
+                        read(partition, EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
+                            .map(closed -> combine(open, parts, closed))));
   }
 
-  private Uni<List<TimedEntry>> read(EntryKind kind, long firstMs, long lastMs) {
+  private Uni<List<TimedEntry>> read(int partition, EntryKind kind, long firstMs, long lastMs) {
     return ranges
-        .ofKey(key, () -> TimedKey.between(kind, key.bytes(), firstMs, lastMs))
+        .in(partition, TimedKey.between(kind, key.bytes(), firstMs, lastMs))
         .map(entries -> entries.stream().map(TimedEntry::of).toList());
   }
 
-  private Collection<Window<K, A>> combine(
+  private List<Window<K, A>> combine(
       List<TimedEntry> open, List<TimedEntry> slices, List<TimedEntry> closed) {
     NavigableMap<Long, TimedEntry> byTime = new TreeMap<>();
     slices.forEach(slice -> byTime.put(slice.key().timeMs(), slice));
@@ -77,6 +79,6 @@ record WindowQuery<K, A>(
         byEnd.put(window.timeMs(), state.window(key.value(), window, value));
       }
     }
-    return byEnd.values();
+    return List.copyOf(byEnd.values());
   }
 }

@@ -26,15 +26,11 @@ final class Input<K, V> {
   /** A timestamp that is further ahead of the wall clock is logged. */
   private static final long NOTICED_AHEAD_MS = 60_000;
 
-  /** Keys are checked for their partition: the first ones, and then one of so many. */
-  private static final int CHECK_KEY_EVERY = 64;
-
   private final TopicPartition partition;
   private final Source<K, V> source;
   private final Stage stage;
   private final TaskContext task;
   private final boolean needsTime;
-  private final boolean checksKeys;
   private final boolean isOrderedForJoin;
   private final int knownSenders;
   private final Deque<StoredRecord> waiting = new ArrayDeque<>();
@@ -82,7 +78,6 @@ final class Input<K, V> {
     this.stage = stage;
     this.task = task;
     this.needsTime = task.layout().topology().needsTime(stage.node);
-    this.checksKeys = !source.isInternal() && task.layout().reachesState(source);
     this.isOrderedForJoin = task.layout().topology().joins().isAwaitedByAny(stage.node);
     this.knownSenders = source.isInternal() ? task.layout().senders(source) : 0;
     this.offset = start.offset();
@@ -442,33 +437,10 @@ final class Input<K, V> {
         throw unreadable;
       }
       if (element != null) {
-        checkPartition(element.key());
         stage.accept(0, element);
       } else if (!(envelope instanceof Envelope.Mark)) {
         stage.countSkipped();
       }
-    }
-
-    private void checkPartition(Datum<K> key) {
-      if (checksKeys
-          && key != null
-          && (processed < CHECK_KEY_EVERY || processed % CHECK_KEY_EVERY == 0)) {
-        int expected = task.layout().partitioning(partition.topic()).of(key);
-        if (expected != partition.partition()) {
-          task.warn(
-              TaskEffect.Subject.WRONG_PARTITION,
-              null,
-              () ->
-                  "%s has a key at offset %s that belongs to partition %s, so joins and queries may miss it. %s"
-                      .formatted(partition, record.offset(), expected, partitionRemedy(key)));
-        }
-      }
-    }
-
-    private String partitionRemedy(Datum<K> key) {
-      return source.topic().partitioner().isPresent() || Arrays.equals(key.bytes(), record.key())
-          ? "Its producer chooses partitions in another way: tell how by Topic.partitionedBy, or add .repartition(name)"
-          : "The key's codec writes other bytes than the producer did: add .repartition(name)";
     }
 
     @Override

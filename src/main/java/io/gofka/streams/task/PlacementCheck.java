@@ -9,7 +9,7 @@ import io.gofka.streams.topology.Partitioning;
 import io.gofka.streams.topology.Placement;
 
 /**
- * Stops a task at a key of another partition, where the {@link Placement} matters. The failure
+ * Stops a task at a key of another partition, where it meets keys of an internal topic. The failure
  * policy doesn't apply, since it would give up most records.
  */
 final class PlacementCheck {
@@ -26,14 +26,13 @@ final class PlacementCheck {
   }
 
   /**
-   * The checks by port, with {@code null} where none is needed. The test driver has none: a test's
-   * misplaced keys may never meet, and its assertions show when they do.
+   * The checks by port, with {@code null} where none is needed.
    *
    * @throws StoreException when an earlier version has stored rows of other partitions
    */
   static PlacementCheck[] open(Node node, TaskContext task) {
     var checks = new PlacementCheck[node.inputs().size()];
-    for (int port = 0; port < checks.length && task.setup.hasPauses(); port++) {
+    for (int port = 0; port < checks.length; port++) {
       var entry = task.layout().topology().placement().entryAt(node, port);
       if (entry.isPresent() && task.layout().tasksWith(node) > 1) {
         checks[port] = new PlacementCheck(entry.get(), task);

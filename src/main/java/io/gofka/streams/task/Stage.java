@@ -150,6 +150,7 @@ final class Stage implements OperatorContext {
     if (placementChecks[port] != null && record.key() != null) {
       placementChecks[port].check(record.key());
     }
+    task.meetings.check(node, port, record.key());
   }
 
   private void receive(int port, Element<?, ?> record, long atTimeMs) {

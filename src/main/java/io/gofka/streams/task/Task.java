@@ -132,6 +132,16 @@ public final class Task {
     return task.id;
   }
 
+  /** Before the first step. Without a sample, keys that producers have placed aren't compared. */
+  public void checkKeysBy(KeySample sample) {
+    task.meetings.use(sample);
+  }
+
+  /** Answers {@link TaskEffect.SampleNeeded}. */
+  public void onSampleUpdated() {
+    task.meetings.onSampleUpdated();
+  }
+
   public void onFetched(Fetched answer) {
     inputs.get(answer.partition()).onFetched(answer, mayIdle);
   }
@@ -213,7 +223,7 @@ public final class Task {
   private Step nextStep(Mode mode) {
     Step rest = unfinished.next();
     if (rest != null && mode == Mode.ALL && !isBlocked(rest.stage())) {
-      return rest;
+      return task.meetings.awaitsSample(rest) ? null : rest;
     }
     while (true) {
       boolean drains = mode == Mode.DRAIN || rest != null || mustDrain();
@@ -234,7 +244,10 @@ public final class Task {
         return step;
       }
       Step next = joins.isUsed() ? joins.next() : nextRecord();
-      if (next == null || isBlocked(next.stage()) || awaitsFetch(next)) {
+      if (next == null
+          || isBlocked(next.stage())
+          || awaitsFetch(next)
+          || task.meetings.awaitsSample(next)) {
         return null;
       }
       boolean raisesTime = next instanceof Input<?, ?>.Head head && head.raisesTime();

@@ -32,6 +32,7 @@ final class TaskContext {
   final Journal journal = new Journal();
   final DropCounts drops = new DropCounts(journal);
   final Output output;
+  final MeetingCheck meetings = new MeetingCheck(this);
 
   /** By the name of the changelog. */
   final Map<String, BatchedState> states = new LinkedHashMap<>();

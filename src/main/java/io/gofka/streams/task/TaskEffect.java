@@ -13,7 +13,6 @@ public sealed interface TaskEffect {
     LATE,
     LATE_BY_CLOCK,
     AHEAD,
-    WRONG_PARTITION,
     MANY_WAITING,
     CANNOT_WAIT,
     TRIED_AGAIN,
@@ -25,6 +24,9 @@ public sealed interface TaskEffect {
 
   /** {@code send} has named a topic whose shape isn't known. The task waits until it is. */
   record TopicNeeded(String topic) implements TaskEffect {}
+
+  /** A record waits until the {@link KeySample} has been brought up to date. */
+  record SampleNeeded() implements TaskEffect {}
 
   /**
    * A join needs {@link Task#onBacklog}.

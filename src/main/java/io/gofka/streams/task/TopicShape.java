@@ -1,9 +1,17 @@
 package io.gofka.streams.task;
 
 /**
- * What a task needs to know of a topic to which it writes.
+ * What an instance needs to know of a topic.
  *
  * @param maxRecordBytes of key, value and headers together, so that producer and broker take it
  * @param deletesOld whether its cleanup.policy is known to include delete
+ * @param deleteRetentionMs for how long it keeps tombstones; Kafka's default if that isn't known
  */
-public record TopicShape(int partitions, int maxRecordBytes, boolean deletesOld) {}
+public record TopicShape(
+    int partitions, int maxRecordBytes, boolean deletesOld, long deleteRetentionMs) {
+  public static final long DEFAULT_DELETE_RETENTION_MS = 86_400_000;
+
+  public TopicShape(int partitions, int maxRecordBytes, boolean deletesOld) {
+    this(partitions, maxRecordBytes, deletesOld, DEFAULT_DELETE_RETENTION_MS);
+  }
+}

@@ -24,7 +24,6 @@ public final class Layout {
   /** By the name of an input or a changelog. */
   private final Map<String, Partitioning<?>> partitionings = new HashMap<>();
 
-  private final Set<String> reachingState = new HashSet<>();
   private final List<Fill> fills;
 
   /**
@@ -40,13 +39,9 @@ public final class Layout {
       partitionings.put(
           source.topicName(), new Partitioning<>(partitions, topology.model(source).topic()));
     }
-    List<Graph.Name> names = topology.graph().names();
     for (Node node : topology.nodes()) {
       List<Source<?, ?>> sources = topology.sourcesBefore(node);
       node.state().ifPresent(state -> place(state, sources.get(0)));
-      if (node.needsKeysTogether() && !isRepartitionedTable(node, names)) {
-        sources.forEach(source -> reachingState.add(source.topicName()));
-      }
     }
     this.fills =
         Fill.possibleIn(topology).stream()
@@ -92,14 +87,6 @@ public final class Layout {
       }
     }
     return largest;
-  }
-
-  /** The keys of such a table may be in any partition, unless it is also joined directly. */
-  private static boolean isRepartitionedTable(Node node, List<Graph.Name> names) {
-    String state = node.state().map(StateSpec::name).orElse("");
-    return names.stream()
-        .anyMatch(
-            name -> name.kind() == NameKind.REPARTITIONED_TABLE && name.follows().contains(state));
   }
 
   private Optional<Integer> fixedCount(Source<?, ?> source) {
@@ -158,11 +145,6 @@ public final class Layout {
 
   public boolean hasState(String changelog) {
     return topology.states().stream().anyMatch(state -> state.changelog().equals(changelog));
-  }
-
-  /** Whether the keys of an input must be in the partitions that {@link #partitioning} tells. */
-  public boolean reachesState(Source<?, ?> source) {
-    return reachingState.contains(source.topicName());
   }
 
   /** So many tasks have this node, from partition 0 on. After a merge, others may have more. */

@@ -72,7 +72,7 @@ public final class Topology {
     findCopartitioned();
     findNodesThatNeedTime();
     this.graces = new Graces(this);
-    this.placement = new Placement(this);
+    this.placement = new Placement(this, names);
     this.joins = new JoinPlan(this);
     sources().stream().filter(Source::isInternal).forEach(this::addWaitingState);
   }

@@ -38,7 +38,9 @@ class CheckpointsTest {
   }
 
   private static boolean isKept(long offset, long ageMs) {
-    return Checkpoints.whyUseless(new Checkpoint(Uuids.ZERO, offset, 0), LOG, ageMs).isEmpty();
+    return Checkpoints.whyUseless(
+            new Checkpoint(Uuids.ZERO, offset, 0), LOG, TOMBSTONES_KEPT_MS, ageMs)
+        .isEmpty();
   }
 
   private static Fetched answerUpTo(long position) {

@@ -43,6 +43,12 @@ final class GroupOffsets {
     decided.remove(partition);
   }
 
+  /** As a tool does, without metadata. */
+  void reset(TopicPartition partition, long offset) {
+    committed.put(partition, InputOffset.at(offset));
+    decided.put(partition, InputOffset.at(offset));
+  }
+
   void mark(Transaction transaction, Map<TopicPartition, InputOffset> offsets) {
     if (pending.remove(transaction) == null) {
       return;

@@ -224,20 +224,6 @@ class InstanceRulesTest {
   }
 
   @Test
-  void taskGoesOnBehindRecordsThatWereDeletedUnread() {
-    app.stream(IN).to(OUT);
-    RunningStreams running = start(app);
-    send(0, "a");
-    running.close();
-    pass(1);
-    send(0, "b", "c");
-    cluster.log(new TopicPartition(IN.name(), 0)).deleteBefore(2);
-    start(app);
-
-    assertEquals(List.of("a", "c"), output);
-  }
-
-  @Test
   void sendWaitsForItsTopic() {
     app.stream(IN).send((key, value) -> Topic.ofStrings(value).record(value));
     RunningStreams running = start(app);

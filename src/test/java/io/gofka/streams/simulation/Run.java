@@ -144,7 +144,7 @@ final class Run {
 
   /**
    * Asks for the orders of a customer. The query may fail, but not tell what isn't so. Only an
-   * instance that doesn't know yet that it has lost a task may answer with older state.
+   * instance that doesn't know yet that another has its instance id may answer with older state.
    */
   Future<Long> query(Machine.Life asked) {
     String customer = "c" + world.between(0, Inputs.CUSTOMERS - 1);

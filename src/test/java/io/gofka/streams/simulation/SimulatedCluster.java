@@ -137,7 +137,8 @@ final class SimulatedCluster {
         Created topic = topics.get(name);
         boolean deletesOld =
             topic.settings().getOrDefault("cleanup.policy", "delete").contains("delete");
-        shapes.put(name, new TopicShape(topic.logs().size(), MAX_RECORD_BYTES, deletesOld));
+        long keptMs = topic.micros("delete.retention.ms", DEFAULT_DELETE_RETENTION_MS) / MILLIS;
+        shapes.put(name, new TopicShape(topic.logs().size(), MAX_RECORD_BYTES, deletesOld, keptMs));
       }
     }
     return shapes;

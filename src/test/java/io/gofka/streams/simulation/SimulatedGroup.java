@@ -62,8 +62,8 @@ final class SimulatedGroup {
     return state == State.STABLE && seats.size() == members;
   }
 
-  boolean has(String memberId) {
-    return seats.containsKey(memberId);
+  boolean hasFenced(String memberId) {
+    return fencedIds.contains(memberId);
   }
 
   /** Whether it may commit offsets. */

@@ -48,6 +48,8 @@ final class SimulatedMember implements Member {
   private boolean isStable;
   private boolean mustJoinAgain;
   private boolean hasEnded;
+  private long askedMicros;
+  private long confirmedUntilMicros;
 
   /** Counts what it has begun; answers and timers of an earlier turn are ignored. */
   private int turn;
@@ -71,15 +73,24 @@ final class SimulatedMember implements Member {
     return new SimulatedGroup.Identity(memberId, generationId);
   }
 
-  /** Whether it has lost partitions, and doesn't know yet. */
+  /** Whether a process with its instance id has taken its partitions, and it doesn't know yet. */
   boolean isFormerOwner() {
-    return process.isAlive() && !held.isEmpty() && !group.has(memberId);
+    return process.isAlive() && !held.isEmpty() && group.hasFenced(memberId);
   }
 
   /** Tells whether it has had these partitions without a break since this call. */
   BooleanSupplier keeps(Set<TopicPartition> partitions) {
     List<Stay> stays = partitions.stream().map(held::get).toList();
     return () -> !stays.contains(null) && stays.equals(partitions.stream().map(held::get).toList());
+  }
+
+  @Override
+  public boolean isConfirmed() {
+    return cluster.world().nowMicros() < confirmedUntilMicros;
+  }
+
+  private void confirm() {
+    confirmedUntilMicros = askedMicros + SimulatedGroup.SESSION_MICROS;
   }
 
   @Override
@@ -135,6 +146,7 @@ final class SimulatedMember implements Member {
 
   private void onSynced(Assigned own) {
     process.trace("is " + memberId + " with " + new TreeSet<>(own.partitions()));
+    confirm();
     generationId = joinedGenerationId;
     assigned = own;
     Map<TopicPartition, Stay> revoked = new TreeMap<>(held);
@@ -183,12 +195,16 @@ final class SimulatedMember implements Member {
     SimulatedGroup.Identity own = identity();
     ask(
         () -> group.heartbeat(own),
-        known -> later(HEARTBEAT_MICROS, this::heartbeat),
+        known -> {
+          confirm();
+          later(HEARTBEAT_MICROS, this::heartbeat);
+        },
         this::heartbeat);
   }
 
   private <T> void ask(Supplier<Future<T>> request, Consumer<T> onAnswer, Runnable again) {
     int own = ++turn;
+    askedMicros = cluster.world().nowMicros();
     process
         .ask(SimulatedProcess.Peer.GROUP, request)
         .onComplete(

@@ -50,7 +50,7 @@ public final class StreamsMutants {
         new Mutant(
             "state is used although tombstones that it lacks have expired",
             "streams/instance/Checkpoints.java",
-            "> TOMBSTONES_KEPT_MS / 2",
-            "> TOMBSTONES_KEPT_MS * 2"));
+            "> keptMs / 2",
+            "> keptMs * 2"));
   }
 }

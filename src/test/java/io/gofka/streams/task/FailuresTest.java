@@ -569,18 +569,6 @@ class FailuresTest {
     assertEquals(1, recordsTo("app.moved.repartition", task.runAndCommit()).count());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void keysInTheWrongPartitionAreLoggedUnlessTheTableIsRepartitioned(boolean isRepartitioned) {
-    var table = app.table(IN);
-    (isRepartitioned ? table.repartition("moved") : table).to(OUT);
-    var task = new OwnedTask(app, 0, 7);
-    task.fetch("in", "a=v@1", "b=v@1", "c=v@1");
-    task.run();
-
-    assertEquals(isRepartitioned ? 0 : 1, task.take(TaskEffect.Warning.class).size());
-  }
-
   @Test
   void outageInThePartThatCannotBeGivenUpIsWaitedFor() {
     Codec<Long> remote =

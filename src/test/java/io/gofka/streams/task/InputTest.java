@@ -340,31 +340,4 @@ class InputTest {
   private static List<String> warnings(OwnedTask task) {
     return task.take(TaskEffect.Warning.class).stream().map(TaskEffect.Warning::text).toList();
   }
-
-  @Test
-  void warningOfAWrongPartitionNamesTheCodecIfItWritesOtherBytesThanTheProducer() {
-    Codec<String> unwrapping = Codec.string().map(key -> key.replace("id:", ""), id -> id);
-    app.table(Topic.of("in", unwrapping, Codec.string())).to(OUT);
-    var task = new OwnedTask(app, 0, 3);
-    task.fetch("in", "id:a=x@1");
-
-    assertEquals(list("a=x@1"), task.output());
-    assertEquals(
-        List.of(
-            "in-0 has a key at offset 0 that belongs to partition 1, so joins and queries may miss it. The key's codec writes other bytes than the producer did: add .repartition(name)"),
-        warnings(task));
-  }
-
-  @Test
-  void keyInTheWrongPartitionIsLoggedWhereItReachesStateAndStillCounts() {
-    app.table(IN.partitionedBy((key, partitions) -> Integer.parseInt(key))).to(OUT);
-    var task = new OwnedTask(app, 0, 3);
-    task.fetch("in", "0=x@1", "2=y@2");
-
-    assertEquals(list("0=x@1 2=y@2"), task.output());
-    assertEquals(
-        List.of(
-            "in-0 has a key at offset 1 that belongs to partition 2, so joins and queries may miss it. Its producer chooses partitions in another way: tell how by Topic.partitionedBy, or add .repartition(name)"),
-        warnings(task));
-  }
 }

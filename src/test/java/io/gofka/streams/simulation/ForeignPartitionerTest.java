@@ -1,0 +1,237 @@
+package io.gofka.streams.simulation;
+
+import static io.gofka.streams.Aggregate.count;
+import static io.gofka.streams.simulation.Scene.OUT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Position;
+import io.gofka.client.Topic;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.Within;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Producers that put keys into other partitions than the application would. */
+@ExtendWith(QuietLogs.class)
+class ForeignPartitionerTest {
+  private static final Topic<String, String> ROWS = Topic.ofStrings("rows");
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final int PARTITIONS = 3;
+  private static final int KEYS = 30;
+
+  /** Each puts all keys into other partitions than the others do. */
+  enum Partitioner {
+    USUAL(0),
+    FOREIGN(1),
+    THIRD(2);
+
+    private final int shift;
+
+    Partitioner(int shift) {
+      this.shift = shift;
+    }
+
+    int of(String key) {
+      return (Deployment.partitionOf(key, PARTITIONS) + shift) % PARTITIONS;
+    }
+  }
+
+  private final Streams app = Streams.named(Shop.NAME);
+  private Scene scene = new Scene(0, PARTITIONS, ROWS, IN);
+
+  private void write(Topic<String, String> topic, Partitioner partitioner, int from, int to) {
+    for (int number = from; number < to; number++) {
+      String key = "k" + number;
+      scene.append(topic.record(key, key).partition(partitioner.of(key)));
+    }
+    scene.pass(1);
+  }
+
+  private static void join(KeyedStream<String, String> stream, Table<String, String> table) {
+    stream.leftJoin(table, (value, row) -> value.equals(row) ? "found" : "missed").to(OUT);
+  }
+
+  /** Each instance has one task, so none sees the partition of another. */
+  private void startThree(Streams version) {
+    IntStream.range(0, PARTITIONS).forEach(any -> scene.start(version));
+    scene.pass(30);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"USUAL,FOREIGN,in", "FOREIGN,USUAL,rows", "FOREIGN,THIRD,in and to rows"})
+  void joinOfTopicsThatArePlacedDifferentlyStopsUntilTheyAreRepartitioned(
+      Partitioner ofRows, Partitioner ofStream, String foreignTopics) {
+    for (int seed = 0; seed < 4; seed++) {
+      scene = new Scene(seed, PARTITIONS, ROWS, IN);
+      Streams first = Streams.named(Shop.NAME);
+      join(first.stream(IN), first.table(ROWS));
+      startThree(first);
+      write(ROWS, ofRows, 0, KEYS);
+      write(IN, ofStream, 0, KEYS);
+      scene.pass(30);
+      scene.assertAllStop("Add .repartition(name) to " + foreignTopics + ",");
+      scene.closeAll();
+      startThree(first);
+      scene.assertAllStop("would miss records of that key");
+      scene.closeAll();
+      assertEquals(List.of(), scene.output);
+
+      Streams next = Streams.named(Shop.NAME);
+      join(
+          ofStream == Partitioner.USUAL ? next.stream(IN) : next.stream(IN).repartition("moved-in"),
+          ofRows == Partitioner.USUAL ? next.table(ROWS) : next.table(ROWS).repartition("moved"));
+      startThree(next);
+      scene.assertRuns();
+      assertEquals(Collections.nCopies(KEYS, "found"), scene.output, "seed " + seed);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 3})
+  void singleForeignRowIsNoticedBeforeTheFirstRecordOfAnotherTask(long seed) {
+    scene = new Scene(seed, PARTITIONS, ROWS, IN);
+    join(app.stream(IN), app.table(ROWS));
+    write(ROWS, Partitioner.FOREIGN, 0, 1);
+    write(IN, Partitioner.USUAL, 0, 1);
+    startThree(app);
+
+    scene.assertAllStop("is in rows-" + Partitioner.FOREIGN.of("k0"));
+    assertEquals(List.of(), scene.output);
+  }
+
+  @Test
+  void recordWhoseRowIsNotInTheSampleIsStoppedByTheKeysBehindIt() {
+    join(app.stream(IN), app.lookupTable(ROWS));
+    write(ROWS, Partitioner.FOREIGN, 0, 20_000);
+    write(IN, Partitioner.USUAL, 19_900, 20_000);
+    write(IN, Partitioner.USUAL, 0, 100);
+    startThree(app);
+
+    scene.assertAllStop("may be in another partition of rows");
+    assertEquals(List.of(), scene.output);
+  }
+
+  @Test
+  void joinOfStreamsStopsBeforeItReportsAMissingPartner() {
+    app.stream(IN)
+        .grace(Duration.ZERO)
+        .leftJoin(
+            "j",
+            app.stream(ROWS).grace(Duration.ZERO),
+            Within.of(Duration.ofSeconds(5)),
+            (value, row) -> "" + row)
+        .to(OUT);
+    app.idleAfter(Duration.ofSeconds(10));
+    startThree(app);
+    write(IN, Partitioner.USUAL, 0, KEYS);
+    write(ROWS, Partitioner.FOREIGN, 0, KEYS);
+    scene.pass(60);
+
+    scene.assertAllStop("Add .repartition(name) to rows,");
+    assertEquals(List.of(), scene.output);
+  }
+
+  @Test
+  void joinThatIsAddedToOldTablesStopsBeforeItIsFilled() {
+    app.table(IN);
+    app.table(ROWS);
+    write(IN, Partitioner.USUAL, 0, KEYS);
+    write(ROWS, Partitioner.FOREIGN, 0, KEYS);
+    startThree(app);
+    scene.assertRuns();
+    scene.closeAll();
+    Streams next = Streams.named(Shop.NAME);
+    next.table(IN)
+        .leftJoin("j", next.table(ROWS), (value, row) -> "" + row, Codec.string())
+        .to(OUT);
+    startThree(next);
+
+    scene.assertAllStop("Add .repartition(name) to rows,");
+    assertEquals(List.of(), scene.output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 3})
+  void topicsWithTheSameForeignPartitionerAreJoinedAlsoAmongFaults(long seed) {
+    scene = new Scene(seed, PARTITIONS, ROWS, IN);
+    join(app.stream(IN), app.lookupTable(ROWS));
+    write(ROWS, Partitioner.FOREIGN, 0, KEYS);
+    scene.cluster.faults().begin();
+    startThree(app);
+    for (int number = 0; number < 2 * KEYS; number++) {
+      write(IN, Partitioner.FOREIGN, number, number + 1);
+    }
+    scene.cluster.faults().end();
+    scene.pass(30);
+
+    scene.assertRuns();
+    assertEquals(KEYS, Collections.frequency(scene.output, "found"));
+    assertEquals(KEYS, Collections.frequency(scene.output, "missed"));
+  }
+
+  @Test
+  void tableWithEachRowInAllPartitionsIsJoinedWithAnyStream() {
+    join(app.stream(IN), app.table(ROWS));
+    List.of(Partitioner.values()).forEach(each -> write(ROWS, each, 0, KEYS));
+    List.of(Partitioner.values()).forEach(each -> write(IN, each, 0, KEYS));
+    startThree(app);
+
+    scene.assertRuns();
+    assertEquals(Collections.nCopies(PARTITIONS * KEYS, "found"), scene.output);
+  }
+
+  @Test
+  void aggregateRunsAndEachInstanceFindsItsRowsAlsoAfterARestart() {
+    Table<String, Long> counts = app.stream(IN).aggregate("n", count());
+    write(IN, Partitioner.FOREIGN, 0, 3);
+    startThree(app);
+    write(IN, Partitioner.FOREIGN, 0, 3);
+    scene.assertRuns();
+    scene.closeAll();
+    List<Scene.Started> instances = List.of(scene.start(app), scene.start(app));
+
+    for (Scene.Started each : instances) {
+      for (String key : List.of("k0", "k1", "k2")) {
+        assertEquals(Optional.of(2L), scene.answer(each.running().get(counts, key)));
+      }
+      assertEquals(Optional.empty(), scene.answer(each.running().get(counts, "k3")));
+    }
+  }
+
+  @Test
+  void aggregateStopsAtAKeyThatComesInASecondPartition() {
+    app.stream(IN).aggregate("n", count()).changes().map(n -> "" + n.after()).to(OUT);
+    startThree(app);
+    write(IN, Partitioner.USUAL, 0, 1);
+    write(IN, Partitioner.FOREIGN, 0, 1);
+    scene.pass(30);
+
+    scene.assertAllStop("is also in in-" + Partitioner.USUAL.of("k0"));
+    assertEquals(List.of("1"), scene.output);
+  }
+
+  @Test
+  void recordsBeforeStartAtDoNotCount() {
+    app.stream(IN).aggregate("n", count()).changes().map(n -> "" + n.after()).to(OUT);
+    write(IN, Partitioner.USUAL, 0, 1);
+    scene.startAt = Position.latest();
+    startThree(app);
+    write(IN, Partitioner.FOREIGN, 0, 1);
+    scene.pass(5);
+
+    scene.assertRuns();
+    assertEquals(List.of("1"), scene.output);
+  }
+}

@@ -59,7 +59,8 @@ public final class Assignor {
     Moves.decide(group);
     group.tasks().forEach(Assignor::handOver);
     Standbys.decide(group);
-    instances.forEach(instance -> assigned.put(instance.id(), assignedTo(instance, deferral)));
+    boolean allReadBeans = instances.stream().allMatch(each -> each.told.readsBeans());
+    instances.forEach(each -> assigned.put(each.id(), assignedTo(each, deferral, allReadBeans)));
     return assigned;
   }
 
@@ -105,7 +106,7 @@ public final class Assignor {
     }
   }
 
-  private static Assigned assignedTo(Instance instance, Deferral deferral) {
+  private static Assigned assignedTo(Instance instance, Deferral deferral, boolean allReadBeans) {
     Set<TopicPartition> partitions = new TreeSet<>();
     instance.active.forEach(task -> partitions.addAll(task.inputs));
     // A task that moves brings its deferred work along.
@@ -123,7 +124,8 @@ public final class Assignor {
             numbers(instance, instance.standbys),
             numbers(instance, instance.warmUps),
             numbers(instance, instance.promised),
-            hasEnded ? Deferral.FORBIDDEN : deferral);
+            hasEnded ? Deferral.FORBIDDEN : deferral,
+            allReadBeans);
     return new Assigned(partitions, share.encode());
   }
 

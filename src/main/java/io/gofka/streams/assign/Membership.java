@@ -47,6 +47,7 @@ public final class Membership {
   private final long startedAtMs;
   private List<TaskNumber> promised = List.of();
   private Deferral deferral = Deferral.FORBIDDEN;
+  private boolean allReadBeans;
 
   /**
    * @param startedAtMs wall clock; decides which of two versions is the later one
@@ -139,6 +140,7 @@ public final class Membership {
     }
     promised = share.promised();
     deferral = share.deferral();
+    allReadBeans = share.allReadBeans();
     // The others wait for a round that the process before this one had to begin.
     boolean mustJoinAgain = share.mustRelease() && share.startedAtMs() != startedAtMs;
     SortedSet<TaskId> active = new TreeSet<>();
@@ -162,6 +164,11 @@ public final class Membership {
   /** By the assignment that was read last. */
   public Deferral deferral() {
     return deferral;
+  }
+
+  /** Whether every member can read JavaBeans that wait for a join, by the last assignment. */
+  public boolean allReadBeans() {
+    return allReadBeans;
   }
 
   /** No active task has deferred work. Returns whether the group waits to be told of that. */

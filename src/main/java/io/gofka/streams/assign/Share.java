@@ -19,6 +19,7 @@ import java.util.List;
  * @param standbys including {@code warmUps}
  * @param promised tasks that their owners give up for this member
  * @param deferral a leader of release 0.2.0 writes none
+ * @param allReadBeans no member is of release 0.3.0 or earlier; false under such a leader
  */
 record Share(
     String refusal,
@@ -28,10 +29,11 @@ record Share(
     List<TaskNumber> standbys,
     List<TaskNumber> warmUps,
     List<TaskNumber> promised,
-    Deferral deferral) {
+    Deferral deferral,
+    boolean allReadBeans) {
 
   static Share refused(String why) {
-    return new Share(why, 0, 0, false, List.of(), List.of(), List.of(), Deferral.FORBIDDEN);
+    return new Share(why, 0, 0, false, List.of(), List.of(), List.of(), Deferral.FORBIDDEN, false);
   }
 
   byte[] encode() {
@@ -42,7 +44,7 @@ record Share(
           for (List<TaskNumber> tasks : List.of(standbys, warmUps, promised)) {
             writeList(out, tasks, task -> task.write(out));
           }
-          out.writeByte(deferral.code);
+          out.writeByte(deferral.code).writeBoolean(allReadBeans);
         });
   }
 
@@ -59,6 +61,7 @@ record Share(
         readList(in, "standbys", () -> TaskNumber.read(in)),
         readList(in, "warmUps", () -> TaskNumber.read(in)),
         readList(in, "promised", () -> TaskNumber.read(in)),
-        in.hasRemaining() ? Deferral.of(in.int8("deferral")) : Deferral.FORBIDDEN);
+        in.hasRemaining() ? Deferral.of(in.int8("deferral")) : Deferral.FORBIDDEN,
+        in.hasRemaining() && in.bool("allReadBeans"));
   }
 }

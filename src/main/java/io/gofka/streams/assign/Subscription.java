@@ -91,6 +91,11 @@ record Subscription(
     return extension.filter(Extension::mayHaveDeferred).isPresent();
   }
 
+  /** The release that added {@link Extension#joins} is the first to read waiting JavaBeans. */
+  boolean readsBeans() {
+    return joinsOf(0).isPresent();
+  }
+
   /** See {@link Extension#joins}. */
   Optional<Integer> joinsOf(int subtopology) {
     return extension.flatMap(added -> added.joins().stream().skip(subtopology).findFirst());

@@ -161,6 +161,7 @@ public final class Instance {
             queries,
             () -> isPaused,
             () -> membership.deferral() == Deferral.ALLOWED,
+            membership::allReadBeans,
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);

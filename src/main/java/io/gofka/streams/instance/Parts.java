@@ -34,4 +34,5 @@ record Parts(
     QueryRouter queries,
     BooleanSupplier isPaused,
     BooleanSupplier mayDefer,
+    BooleanSupplier allReadBeans,
     Consumer<Throwable> finishWith) {}

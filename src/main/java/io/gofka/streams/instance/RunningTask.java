@@ -241,9 +241,11 @@ final class RunningTask implements LocalState {
     long lastRecordMs = parts.committed().lastRecordMs();
     tell(each -> each.onLastRecord(lastRecordMs));
     boolean mayDefer = parts.mayDefer().getAsBoolean();
+    boolean allReadBeans = parts.allReadBeans().getAsBoolean();
     tell(
         each -> {
           each.setMayDefer(mayDefer);
+          each.setAllReadBeans(allReadBeans);
           hasStoppedDeferring = !mayDefer && !each.hasDeferredWork();
         });
     boolean isLast = finished != null;

@@ -28,7 +28,9 @@ final class DelayedStream<K, V> extends DelayedLane {
 
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
-  private final Codec<V> plainValues;
+  private final PlainValues<V> plainValues;
+  private final PlainValues<V> withoutBeans;
+  private final boolean canHoldInput;
   private final Optional<StreamCodecs.Input<V>> inputTopic;
   private Datum<?> chosenKey;
 
@@ -46,6 +48,8 @@ final class DelayedStream<K, V> extends DelayedLane {
     this.inputTopic = codecs.input();
     this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
     this.plainValues = way.plainValues();
+    this.withoutBeans = plainValues.withoutBeans();
+    this.canHoldInput = task.layout().topology().joins().canHoldInput(way);
   }
 
   @Override
@@ -71,6 +75,14 @@ final class DelayedStream<K, V> extends DelayedLane {
   private boolean wouldPassInAnInstance() {
     return task.step instanceof Input<?, ?>.Head
         && task.layout().topology().joins().awaitsOnlyDirectResults(way);
+  }
+
+  /**
+   * Whether a held record goes on as soon as brokers and senders work. A stored record with a later
+   * timestamp would wait for input that lies behind the held record.
+   */
+  boolean willReach(Place held) {
+    return canHoldInput && (next == null || next.orderMs() <= held.orderMs());
   }
 
   /** The results of that step need no more waiting. */
@@ -110,7 +122,7 @@ final class DelayedStream<K, V> extends DelayedLane {
             .number(record.timestampMs())
             .bytes(new Fields.Writer().origin(task.step.input()).done())
             .bytes(typed.key() == null ? null : typed.key().bytes(keyCodec))
-            .bytes(bytesOf(typed.value()))
+            .bytes(bytesOf(typed))
             .headers(record.headers())
             .done();
     if (codec instanceof PlainValues && !task.fits(changelog, content.length)) {
@@ -121,9 +133,10 @@ final class DelayedStream<K, V> extends DelayedLane {
   }
 
   /** An input's codec may be unable to write, or may write less than it has read. */
-  private byte[] bytesOf(V value) {
+  private byte[] bytesOf(Element<K, V> record) {
+    V value = record.value();
     if (codec instanceof PlainValues) {
-      return codec.encode(value);
+      return (holdsBeans(record) ? withoutBeans : codec).encode(value);
     }
     if (hasPlainItems() && inputTopic.isEmpty()) {
       return new Fields.Writer()
@@ -134,6 +147,15 @@ final class DelayedStream<K, V> extends DelayedLane {
     return inputTopic.isPresent()
         ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get().topic()).value()
         : Datum.encode(value, codec);
+  }
+
+  /** See {@link Task#setAllReadBeans}. A wait that might not end would be worse. */
+  private boolean holdsBeans(Element<K, V> record) {
+    return !task.allReadBeans
+        && canHoldInput
+        && !hasBacklog()
+        && task.step.equals(task.chosen)
+        && record.timestampMs() <= task.chosenPlace.orderMs();
   }
 
   /** {@code null} for a tombstone that only an earlier version of the application has wanted. */

@@ -26,7 +26,7 @@ final class HeldRecord implements Step {
     }
   }
 
-  /** Tasks that hold records may wait for each other. */
+  /** For a wait that may never end, see {@link DelayedStream#willReach}. */
   static final long MAX_STANDSTILL_MS = 60_000;
 
   final DelayedStream<?, ?> stream;
@@ -36,6 +36,10 @@ final class HeldRecord implements Step {
   private final TaskContext task;
   private final Step undone;
   private final String causeAndRemedy;
+
+  /** A call's result, a due entry or a row of a fill has no lane in which it could stay. */
+  private final boolean staysInLane;
+
   private long stopAtMs;
 
   private HeldRecord(DelayedStream<?, ?> stream, Element<?, ?> result, String cause) {
@@ -45,6 +49,7 @@ final class HeldRecord implements Step {
     this.place = task.placeOf(result.timestampMs());
     this.key = result.key();
     this.undone = task.step;
+    this.staysInLane = undone.equals(task.chosen);
     this.causeAndRemedy =
         "a value from %s has to wait for a join, and can't be stored (%s). Add .withCodec(…) between %s and %s"
             .formatted(
@@ -57,8 +62,7 @@ final class HeldRecord implements Step {
     var held = new HeldRecord(stream, result, cause);
     TaskContext task = stream.task;
     task.held.add(held);
-    // A call's result, a due entry or a row of a fill has no lane in which it could stay.
-    if (task.step.equals(task.chosen)) {
+    if (held.staysInLane) {
       held.onChosen(stream);
       task.warn(
           TaskEffect.Subject.CANNOT_WAIT,
@@ -86,7 +90,10 @@ final class HeldRecord implements Step {
    * @throws StoreException if the record can't wait any longer
    */
   void requireProgress() {
-    if (task.now().nowMs() >= stopAtMs) {
+    // Stamps tell the timestamp of the input, so they never reach a result with a later timestamp.
+    if (staysInLane && place.orderMs() <= source.reachedMs && stream.willReach(place)) {
+      stopAtMs = task.now().nowMs() + MAX_STANDSTILL_MS;
+    } else if (task.now().nowMs() >= stopAtMs) {
       throw new StoreException(
           "Task %s stops: %s, and start again".formatted(task.id, causeAndRemedy), null);
     }

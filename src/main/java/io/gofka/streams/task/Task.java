@@ -165,6 +165,14 @@ public final class Task {
     task.mayDefer = mayDefer;
   }
 
+  /**
+   * False while an instance of release 0.3.0 may get this task. It would stop at a stored JavaBean,
+   * so the input waits instead where it can.
+   */
+  public void setAllReadBeans(boolean allReadBeans) {
+    task.allReadBeans = allReadBeans;
+  }
+
   /** Whether its committed, sealed or open offsets name {@link InputOffset#waiting} work. */
   public boolean hasDeferredWork() {
     return Stream.concat(committedOffsets.values().stream(), sealedOffsets.values().stream())

@@ -47,6 +47,9 @@ final class TaskContext {
   /** See {@link Task#setMayDefer}. */
   boolean mayDefer = true;
 
+  /** See {@link Task#setAllReadBeans}. */
+  boolean allReadBeans = true;
+
   /** See {@link Task#onLastRecord}. */
   long lastRecordMs = Times.FOREVER_MS;
 

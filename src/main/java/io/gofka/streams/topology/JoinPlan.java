@@ -1,6 +1,5 @@
 package io.gofka.streams.topology;
 
-import io.gofka.client.Codec;
 import io.gofka.streams.operator.PlainValues;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -50,7 +49,7 @@ public final class JoinPlan {
     }
 
     /** Only for a stream. It stores the values while the program gives no codec. */
-    public <V> Codec<V> plainValues() {
+    public <V> PlainValues<V> plainValues() {
       return new PlainValues<>(node.streams.get(port).app.classLoaders);
     }
 
@@ -584,6 +583,17 @@ public final class JoinPlan {
         .flatMap(lane -> origins(lane).stream())
         .filter(sender -> !own.contains(sender))
         .allMatch(sender -> Collections.disjoint(withOrigins(sender), own));
+  }
+
+  /**
+   * Whether the awaited results arrive although the input of a delayed stream is held back. Another
+   * held input could stop them.
+   */
+  public boolean canHoldInput(Delayed way) {
+    return awaitsOnlyDirectResults(way)
+        && delayed.stream()
+            .filter(Delayed::isPlain)
+            .allMatch(other -> origins(other).equals(origins(way)));
   }
 
   /** The reader of a repartition topic in whose state the delayed changes for a node wait. */

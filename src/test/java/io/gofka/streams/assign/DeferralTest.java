@@ -166,13 +166,25 @@ class DeferralTest {
   }
 
   @Test
+  void membersLearnWhetherAllOfThemReadBeans() {
+    Instance member = group.start(joining);
+    group.settle();
+    assertTrue(member.membership.allReadBeans());
+
+    group.start(joining).tellsJoins = false;
+    group.settle();
+    assertFalse(member.membership.allReadBeans());
+  }
+
+  @Test
   void oldLeaderForbidsDeferredWork() {
     Instance member = group.start(joining);
     group.settle();
     byte[] share = member.assigned.userData();
     member.onAssigned(
-        new Assigned(member.assigned.partitions(), Arrays.copyOf(share, share.length - 1)));
+        new Assigned(member.assigned.partitions(), Arrays.copyOf(share, share.length - 2)));
     assertEquals(Deferral.FORBIDDEN, member.membership.deferral());
+    assertFalse(member.membership.allReadBeans());
   }
 
   @Test

@@ -333,9 +333,59 @@ class DelayedStreamTest {
   }
 
   @Test
-  void heldRecordStopsTheTaskAfterAMinuteAndACodecContinuesTheQueue() {
+  void heldRecordOutlastsAnOutage() {
     OwnedTask owner = started(counting(in -> in.map(DelayedStreamTest::mixed), 1));
     owner.fetch("in", "k=a@5", "k=X@6");
+    owner.run();
+    owner.pass(10 * HeldRecord.MAX_STANDSTILL_MS);
+
+    assertEquals(list("k=a:null@5 k=X:1@6"), outputAfterRounds(owner, 3));
+  }
+
+  private static final class Bean {
+    String item;
+
+    static Bean of(String item) {
+      var bean = new Bean();
+      bean.item = item;
+      return bean;
+    }
+
+    @Override
+    public String toString() {
+      return item;
+    }
+  }
+
+  @Test
+  void inputWaitsInPlaceOfABeanThatAnotherInstanceCouldNotRead() {
+    OwnedTask owner = started(counting(in -> in.map(Bean::of), 1));
+    owner.task.setAllReadBeans(false);
+    owner.fetch("in", "k=a@5", "k=b@6");
+
+    assertEquals(0, OwnedTask.offset("in", owner.runAndCommit()));
+    owner.openAgain();
+    owner.task.setAllReadBeans(false);
+    owner.fetch("app.moved.repartition");
+    owner.fetch("in", "k=a@5", "k=b@6");
+    assertEquals(list("k=a:null@5 k=b:1@6"), outputAfterRounds(owner, 3));
+  }
+
+  @Test
+  void beanIsStoredWhereItsInputCannotWait() {
+    OwnedTask owner =
+        started(counting(in -> in.mapAsync(1, item -> Uni.createFrom().item(Bean.of(item))), 1));
+    owner.task.setAllReadBeans(false);
+    owner.fetch("in", "k=a@5");
+    owner.runWithCalls(Task.Mode.ALL);
+
+    assertEquals(list("k=a:null@5"), outputAfterRounds(owner, 2));
+  }
+
+  @Test
+  void recordHeldBehindALaterRecordStopsTheTaskAndACodecContinuesTheQueue() {
+    OwnedTask owner = started(counting(in -> in.map(DelayedStreamTest::mixed), 1));
+    owner.fetch("in", "k=a@7", "k=X@6");
     SealedBatch first = owner.runAndCommit();
     owner.pass(HeldRecord.MAX_STANDSTILL_MS - 1);
     assertEquals(List.of(), owner.output());
@@ -354,7 +404,7 @@ class DelayedStreamTest {
     owner.fetchFrom(first, "app.moved.repartition");
     owner.fetchFrom(second, "app.moved.repartition");
 
-    assertEquals(list("k=a:null@5 k=X:1@6"), owner.output());
+    assertEquals(list("k=a:null@7 k=X:null@6"), owner.output());
   }
 
   @Test

@@ -155,12 +155,20 @@ class StreamsCommandIT {
       RunningStreams stopped = app.on(kafka).start();
       String message =
           assertThrows(GofkaException.Refused.class, () -> await(stopped.closed())).getMessage();
-      gofka(0, message.replaceAll(".* run: gofka (.*?)\\. Or .*", "$1 --yes"));
+      String remedy = message.replaceAll(".* run: gofka (.*?)\\. Or .*", "$1 --yes");
+      gofka(0, remedy);
 
       RunningStreams again = app.on(kafka).start();
       Await.until("it has counted on", () -> await(again.get(counts, "a")).orElseThrow() > 1);
       assertEquals(Optional.of(2L), await(again.get(counts, "a")));
       again.close();
+
+      gofka(0, remedy); // The message is out of date by now, and must do no harm.
+      await(kafka.send(clicks.record("b", "last")));
+      RunningStreams last = app.on(kafka).start();
+      Await.until("it has read all", () -> await(last.get(counts, "b")).isPresent());
+      assertEquals(Optional.of(2L), await(last.get(counts, "a")));
+      last.close();
       gofka(0, "streams reset clicks-seen --yes"); // The other test lists all applications.
     }
   }

@@ -33,7 +33,8 @@ final class DeletedInput {
 
   /**
    * The remedy also covers the gaps of other tasks in the user's topics, so that it is needed once.
-   * It names the partitions, since a reset of the whole topic would read the others again.
+   * A shift by 0 moves an offset up to the log's start, and never back. With {@code earliest},
+   * records would count twice where a task has gone on since, with records that it had fetched.
    *
    * @param offsets of one task, with a gap
    */
@@ -93,7 +94,7 @@ final class DeletedInput {
   }
 
   private static String command(String application, String topic, List<TopicPartition> gaps) {
-    return "gofka groups reset %s --topic %s --partition %s --to earliest"
+    return "gofka groups reset %s --topic %s --partition %s --to +0"
         .formatted(
             application,
             topic,

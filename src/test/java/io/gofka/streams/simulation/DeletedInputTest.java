@@ -64,7 +64,7 @@ class DeletedInputTest {
     for (int start = 0; start < 2; start++) {
       scene.start(app);
       scene.pass(10);
-      scene.assertAllStop("gofka groups reset shop --topic in --partition 0,2 --to earliest");
+      scene.assertAllStop("gofka groups reset shop --topic in --partition 0,2 --to +0");
       scene.closeAll();
     }
     assertEquals(List.of("a1", "a2", "a3"), scene.output);
@@ -125,7 +125,7 @@ class DeletedInputTest {
 
     scene.start(app);
     scene.pass(10);
-    scene.assertAllStop("--topic shop.by-value.repartition --partition 0 --to earliest");
+    scene.assertAllStop("--topic shop.by-value.repartition --partition 0 --to +0");
     scene.closeAll();
 
     resetToEarliest(moved.topic(), 0);

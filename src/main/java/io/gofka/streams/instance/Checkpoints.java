@@ -12,11 +12,19 @@ final class Checkpoints {
   /** The {@code delete.retention.ms} of changelogs, and Kafka's default. */
   static final long TOMBSTONES_KEPT_MS = TopicShape.DEFAULT_DELETE_RETENTION_MS;
 
+  /** A shorter time would let each pause of a broker cost a restore. */
+  private static final long MIN_TOMBSTONES_KEPT_MS = 120_000;
+
   private Checkpoints() {}
 
   /** A longer setting doesn't count, since it may have been raised only a moment ago. */
   static long tombstonesKeptMs(TopicShape topic) {
     return Math.min(topic.deleteRetentionMs(), TOMBSTONES_KEPT_MS);
+  }
+
+  /** A long restore would never end if it began again after a short time. */
+  static long whileReading(long keptMs, boolean hasReachedEnd) {
+    return hasReachedEnd ? Math.max(keptMs, MIN_TOMBSTONES_KEPT_MS) : TOMBSTONES_KEPT_MS;
   }
 
   static boolean isTooOld(Checkpoint checkpoint, long keptMs, long timestampMs) {

@@ -14,9 +14,6 @@ final class Follower implements Readers.Reader {
   /** So often a checkpoint is written although only its time has changed. */
   private static final long RENEW_EVERY_MS = 60_000;
 
-  /** A shorter time would let each pause of a broker cost a restore. */
-  private static final long MIN_TOMBSTONES_KEPT_MS = 120_000;
-
   interface Target {
     /** On a worker. Repeated after {@code Unavailable}. */
     void write(List<StoredRecord> records, Checkpoint checkpoint);
@@ -53,7 +50,7 @@ final class Follower implements Readers.Reader {
    * @param keptMs for how long the topic keeps tombstones
    */
   void start(Checkpoint from, LogEnds log, long keptMs) {
-    tombstonesKeptMs = Math.max(keptMs, MIN_TOMBSTONES_KEPT_MS);
+    tombstonesKeptMs = keptMs;
     fetched = from;
     stored = from;
     lastStableOffset = log.lastStableOffset();
@@ -71,8 +68,7 @@ final class Follower implements Readers.Reader {
 
   @Override
   public void onFetched(Fetched answer) {
-    // A long restore would never end if it began again after a short time.
-    long keptMs = hasReachedEnd ? tombstonesKeptMs : Checkpoints.TOMBSTONES_KEPT_MS;
+    long keptMs = Checkpoints.whileReading(tombstonesKeptMs, hasReachedEnd);
     if (Checkpoints.isTooOld(fetched, keptMs, answer.asked().timestampMs())) {
       target.onGap();
       return;

@@ -12,6 +12,8 @@ import io.gofka.streams.task.TaskSetup;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.TaskId;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,11 +115,19 @@ final class Opening {
           listener.onRestoring(restore.lag());
           if (restore.isComplete()) {
             restoring.end();
-            run(offsets);
+            scope.when(checkTables(offsets), checked -> run(offsets), this::onFailure);
           }
         };
     restore = new Restore(id, layout, restoring, parts, onProgress, listener::onBroken);
     restore.start(ends);
+  }
+
+  private Future<?> checkTables(Map<TopicPartition, InputOffset> offsets) {
+    List<Future<Void>> checks = new ArrayList<>();
+    offsets.forEach(
+        (input, at) ->
+            checks.add(new MissedTombstones(id, input, scope, parts).check(at, logs.get(input))));
+    return Future.all(checks);
   }
 
   private InputOffset startOf(TopicPartition input) {

@@ -123,9 +123,11 @@ final class RunningTask implements LocalState {
           }
         });
     for (TopicPartition partition : partitions) {
-      TaskInput input = new TaskInput(partition, this, parts.inputs());
+      long offset = offsets.get(partition).offset();
+      var watch = new MissedTombstones(id, partition, scope, parts).watchFrom(offset);
+      TaskInput input = new TaskInput(partition, this, parts.inputs(), watch);
       inputs.add(input);
-      parts.inputs().add(partition, offsets.get(partition).offset(), input, reading);
+      parts.inputs().add(partition, offset, input, reading);
     }
     scope.atEnd(parts.queries().onReadable(changelogs, this));
     wake();

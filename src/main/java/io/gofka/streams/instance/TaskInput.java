@@ -5,6 +5,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.Task;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Brings one partition to its task, and pauses it while the task has enough of it. */
 final class TaskInput implements Readers.Reader {
@@ -18,6 +19,7 @@ final class TaskInput implements Readers.Reader {
   private final TopicPartition partition;
   private final RunningTask task;
   private final Readers readers;
+  private final Predicate<Fetched> mayLackTombstones;
 
   /** The last answer that the task has got, if it had no records. */
   private Fetched quiet;
@@ -27,7 +29,12 @@ final class TaskInput implements Readers.Reader {
   private long inTurnBytes;
   private long waitingBytes;
 
-  TaskInput(TopicPartition partition, RunningTask task, Readers readers) {
+  TaskInput(
+      TopicPartition partition,
+      RunningTask task,
+      Readers readers,
+      Predicate<Fetched> mayLackTombstones) {
+    this.mayLackTombstones = mayLackTombstones;
     this.partition = partition;
     this.task = task;
     this.readers = readers;
@@ -35,6 +42,10 @@ final class TaskInput implements Readers.Reader {
 
   @Override
   public void onFetched(Fetched answer) {
+    if (mayLackTombstones.test(answer)) {
+      task.openAgain();
+      return;
+    }
     if (quiet != null
         && answer.position() == quiet.position()
         && answer.lastStableOffset() == quiet.lastStableOffset()

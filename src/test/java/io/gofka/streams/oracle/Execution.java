@@ -36,7 +36,12 @@ final class Execution {
   private final Scenario scenario;
   private final Deployment deployment;
   private final Set<String> topics = new HashSet<>();
+  private final Set<String> links = new HashSet<>();
   private final List<Write> committed = new ArrayList<>();
+
+  /** The record of each element of {@link #committed}. */
+  private final List<StoredRecord> stored = new ArrayList<>();
+
   private long lastActivityMs = Deployment.START_MS;
 
   private Execution(Scenario scenario) {
@@ -61,10 +66,21 @@ final class Execution {
 
   private void deploy() {
     for (Step step : scenario.steps()) {
-      if (step.readsTopic()) {
-        create(step.name(), scenario.cluster().partitionsOf(step.name()));
+      if (step.kind() == Step.Kind.LINK) {
+        links.add(step.name());
       }
-      Stream.of(Step.Output.values()).forEach(output -> create(step.topic(output), 1));
+      if (step.readsTopic()) {
+        create(
+            step.name(),
+            scenario.cluster().partitionsOf(step.name()),
+            scenario.chain().link(step).cleanupPolicy());
+        scenario.chain().slow().stream()
+            .filter(slow -> slow.topic().equals(step.name()))
+            .filter(slow -> slow.partition() < scenario.cluster().partitionsOf(slow.topic()))
+            .forEach(
+                slow -> deployment.slowDown(slow.topic(), slow.partition(), slow.msPerRecord()));
+      }
+      Stream.of(Step.Output.values()).forEach(output -> create(step.topic(output), 1, "delete"));
     }
     for (Write write : scenario.writes()) {
       Event event = write.event();
@@ -75,34 +91,45 @@ final class Execution {
               .partition(scenario.cluster().partitionOf(event)),
           write.atMs());
     }
-    scenario.steps().stream()
-        .filter(step -> step.kind() != Step.Kind.GLOBAL_TABLE)
-        .map(Step::application)
-        .distinct()
-        .forEach(this::deploy);
+    scenario.applications().forEach(this::deploy);
   }
 
   private void deploy(int application) {
     deployment.add(
         "app" + application,
         scenario.cluster().instances(),
+        scenario.chain().outagesOf(application),
         (app, service) -> new Wiring(scenario, app, service).describe(application));
+    if (scenario.chain().denied().contains(application)) {
+      scenario.applications().stream()
+          .filter(other -> other != application)
+          .forEach(other -> deployment.forbid("app" + application, "app" + other + ".streams"));
+    }
   }
 
-  private void create(String topic, int partitions) {
+  private void create(String topic, int partitions, String cleanupPolicy) {
     topics.add(topic);
-    deployment.create(topic, partitions);
+    deployment.create(topic, partitions, cleanupPolicy);
   }
 
   private Optional<Mismatch> run() {
     Random random = new Random(scenario.cluster().seed());
-    long inputEndMs =
-        scenario.writes().stream().mapToLong(Write::atMs).max().orElse(Deployment.START_MS);
+    long inputEndMs = scenario.inputEndMs();
+    List<Long> changesMs = scenario.chain().changesMs();
+    long lastChangeMs = changesMs.stream().reduce(inputEndMs, Math::max);
     // The last faults strike while partitions become quiet, if the run lasts that long.
-    long lastFaultsMs = inputEndMs + random.nextInt(60_000, 200_000);
+    long lastFaultsMs = lastChangeMs + random.nextInt(60_000, 200_000);
     do {
       pass(deployment.timestampMs() == Deployment.START_MS || random.nextInt(5) == 0);
     } while (deployment.timestampMs() <= inputEndMs);
+    for (long changeMs : changesMs) {
+      if (changeMs > deployment.timestampMs()) {
+        passUntil(changeMs);
+        deployment.clean();
+        pass(random.nextBoolean());
+        lastActivityMs = deployment.timestampMs();
+      }
+    }
     Optional<Mismatch> mismatch = Oracle.firstMismatch(scenario, committed);
     while (deployment.timestampMs() - lastActivityMs < patienceMs(mismatch)) {
       int before = committed.size();
@@ -128,24 +155,55 @@ final class Execution {
     }
   }
 
+  /** The rounds grow, because there may be weeks to pass. */
+  private void passUntil(long endMs) {
+    long beginMs = deployment.timestampMs();
+    for (long nowMs = beginMs; nowMs < endMs; nowMs = deployment.timestampMs()) {
+      deployment.run(Math.min(endMs - nowMs, Math.max(ROUND_MS, (nowMs - beginMs) / 10)));
+    }
+  }
+
   /** How long nothing must have happened before this verdict stands. */
   private long patienceMs(Optional<Mismatch> verdict) {
+    long timedMs =
+        TIMED_PATIENCE_MS * scenario.applications().size() + scenario.chain().lostTimeMs();
     return verdict
-        .map(
-            found ->
-                found.isFinal ? 0 : found.step.waitsForTime() ? TIMED_PATIENCE_MS : PATIENCE_MS)
+        .map(found -> found.isFinal ? 0 : found.step.waitsForTime() ? timedMs : PATIENCE_MS)
         .orElse(scenario.cluster().hasFaults() ? FAULTS_MS : ROUND_MS);
   }
 
   private void onCommitted(StoredRecord record) {
     if (topics.contains(record.topic())) {
+      if (record.headers().size() > 1) {
+        throw new Violation("an output record has at most one header", record.toString());
+      }
       lastActivityMs = deployment.timestampMs();
+      int index = indexOf(record);
+      stored.add(index, record);
       committed.add(
+          index,
           new Write(
               new Event(
                   record.topic(), text(record.key()), text(record.value()), record.timestampMs()),
               lastActivityMs));
     }
+  }
+
+  /** Transactions that share a partition of a link can commit in another order than they write. */
+  private int indexOf(StoredRecord record) {
+    int index = stored.size();
+    if (links.contains(record.topic())) {
+      for (int i = stored.size() - 1; i >= 0; i--) {
+        StoredRecord other = stored.get(i);
+        if (other.topic().equals(record.topic()) && other.partition() == record.partition()) {
+          if (other.offset() < record.offset()) {
+            break;
+          }
+          index = i;
+        }
+      }
+    }
+    return index;
   }
 
   private static String text(byte[] bytes) {

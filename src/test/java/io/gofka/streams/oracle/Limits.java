@@ -22,8 +22,9 @@ record Limits(
   /** Longer than any scenario. */
   static final long UNBOUNDED_MS = Duration.ofDays(365).toMillis();
 
+  static final long MAX_TOPIC_LAG_MS = Duration.ofMinutes(10).toMillis();
+
   private static final long MAX_DELAY_GROWTH_MS = Duration.ofMinutes(2).toMillis();
-  private static final long MAX_TOPIC_LAG_MS = Duration.ofMinutes(10).toMillis();
   private static final long LIVE_SLACK_MS = 1_000 + 2 * Deployment.MAX_SKEW_MS;
 
   /**
@@ -63,6 +64,10 @@ record Limits(
     }
     boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;
     return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
+  }
+
+  Limits punctual() {
+    return new Limits(true, slackMs, isHeld, isLookup, isOnlyLookup);
   }
 
   static Limits behind(Step step, List<Limits> inputs) {

@@ -39,7 +39,7 @@ final class Oracle {
   }
 
   /**
-   * @param committed the whole input and the output so far, in the order of their commits
+   * @param committed the whole input and the output so far, in the order of their commits; the records of a link's partition in the order of their offsets
    */
   static Optional<Mismatch> firstMismatch(Scenario scenario, List<Write> committed) {
     try {
@@ -51,11 +51,7 @@ final class Oracle {
   }
 
   private void check(Step step) {
-    limits.put(
-        step.id(),
-        step.readsTopic()
-            ? Limits.of(step, scenario, inputOf(step.application()))
-            : Limits.behind(step, step.inputs().stream().map(limits::get).toList()));
+    limits.put(step.id(), limitsOf(step));
     switch (step.kind().output) {
       case STREAM -> checkStream(step);
       case TABLE -> {
@@ -67,12 +63,54 @@ final class Oracle {
     }
   }
 
+  private Limits limitsOf(Step step) {
+    List<Limits> inputs = step.inputs().stream().map(limits::get).toList();
+    if (!step.readsTopic()) {
+      return Limits.behind(step, inputs);
+    }
+    List<Write> read = inputOf(step.application());
+    Limits byArrival = Limits.of(step, scenario, read);
+    boolean isPunctualByWriters =
+        step.kind() == Kind.LINK
+            && inputs.stream().allMatch(Limits::isPunctual)
+            && new Writers(step, scenario, read).holdTimeBack(writtenTo(step));
+    return isPunctualByWriters ? byArrival.punctual() : byArrival;
+  }
+
+  /** By application. */
+  private Map<Integer, List<Event>> writtenTo(Step link) {
+    boolean changesKeys = scenario.chain().link(link).changesKeys();
+    Map<Integer, List<Event>> written = new TreeMap<>();
+    for (Step input : scenario.inputs(link)) {
+      List<Event> own = written.computeIfAbsent(input.application(), any -> new ArrayList<>());
+      output(input).forEach(record -> own.add(changesKeys ? rekeyed(record) : record));
+    }
+    return written;
+  }
+
+  private void checkLink(Step link) {
+    List<Event> written = writtenTo(link).values().stream().flatMap(List::stream).toList();
+    List<Event> stored = topic(link.name());
+    Mismatch.requireSame(link, written, stored);
+    Chain.Link topic = scenario.chain().link(link);
+    if (topic.isCompacted()) {
+      Map<String, Event> last = new TreeMap<>();
+      stored.forEach(record -> last.put(record.key(), record));
+      Mismatch.requireAmong(link, stored, output(link));
+      Mismatch.requireAll(link, List.copyOf(last.values()), output(link));
+    } else {
+      boolean hasOneTaskPerKey = link.inputs().size() == 1 && !topic.changesKeys();
+      requireInOrder(link, (hasOneTaskPerKey ? written : stored).stream());
+    }
+  }
+
   private void checkStream(Step step) {
     List<Event> input = input(step, 0);
     var timed = new TimedSteps(step, limits.get(step.id()).isPunctual(), input, output(step));
     switch (step.kind()) {
       case STREAM -> requireInOrder(step, input.stream().filter(record -> record.value() != null));
-      case LINK, MAP_ASYNC, REPARTITION -> requireInOrder(step, input.stream());
+      case LINK -> checkLink(step);
+      case MAP_ASYNC, REPARTITION -> requireInOrder(step, input.stream());
       case STREAM_AND_TABLE -> {
         Mismatch.requireSame(step, input, topic(step.topic(Output.ROWS)));
         requireInOrder(

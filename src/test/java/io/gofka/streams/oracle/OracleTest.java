@@ -11,6 +11,8 @@ import io.gofka.streams.oracle.Step.Kind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -84,6 +86,44 @@ class OracleTest {
         List.of(
             Examples.live("s0", "v", 0, firstDelayMs), Examples.live("s0", "w", 1, secondDelayMs));
     return Limits.of(JOIN.get(0), Examples.scenario(JOIN, input), input).isPunctual();
+  }
+
+  @Test
+  void readerMustWaitForASecondWriterFromItsFirstRecordOn() {
+    Write first = Examples.live("s2", "first", 0, 0);
+    Write slow = Examples.live("s2", "slow", 1_000, 600_000);
+    Write quick = Examples.live("s2", "quick", 30_000, 0);
+
+    assertTrue(mustWait(Chain.PLAIN, List.of(first, quick, slow), quick));
+    assertFalse(mustWait(Chain.PLAIN, List.of(quick, slow), quick));
+  }
+
+  @Test
+  void readerThatCannotFollowItsWriterMustWaitOnlyUntilAPartitionIsQuiet() {
+    Write first = Examples.live("s2", "first", 0, 0);
+    Write soon = Examples.live("s2", "next", 0, 90_000);
+    Write afterAnHour = Examples.live("s2", "next", 0, 3_700_000);
+    Chain denied = Chain.PLAIN.withDenied(Set.of(2));
+
+    assertTrue(mustWait(denied, List.of(first, soon)));
+    assertFalse(mustWait(denied, List.of(first, afterAnHour)));
+    assertTrue(mustWait(secondWriterDownFor(3_500_000), List.of(first, afterAnHour)));
+    assertFalse(mustWait(secondWriterDownFor(3_600_000), List.of(first, afterAnHour)));
+  }
+
+  private static Chain secondWriterDownFor(long lengthMs) {
+    return Chain.PLAIN.withOutages(Map.of(1, List.of(ChainExamples.crash(1_000, lengthMs))));
+  }
+
+  private static boolean mustWait(Chain chain, List<Write> read, Write... ofFirstWriter) {
+    Scenario scenario = ChainExamples.oneOfTwoWritersIsDown().in(chain);
+    return new Writers(scenario.steps().get(2), scenario, read)
+        .holdTimeBack(
+            read.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        write -> List.of(ofFirstWriter).contains(write) ? 0 : 1,
+                        Collectors.mapping(Write::event, Collectors.toList()))));
   }
 
   @Test

@@ -4,9 +4,11 @@ import io.gofka.streams.differential.Event;
 import io.gofka.streams.simulation.Deployment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A program with its input and its cluster.
@@ -15,9 +17,9 @@ import java.util.stream.Collectors;
  * @param omitsCodecs the program calls {@code withCodec} only where an operator demands it
  */
 record Scenario(
-    List<Step> steps, List<Write> writes, Timing timing, Cluster cluster, boolean omitsCodecs) {
+    List<Step> steps, List<Write> writes, Timing timing, Cluster cluster, boolean omitsCodecs, Chain chain) {
   Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster cluster) {
-    this(steps, writes, timing, cluster, false);
+    this(steps, writes, timing, cluster, false, Chain.PLAIN);
   }
 
   /**
@@ -46,10 +48,19 @@ record Scenario(
   /**
    * @param seed decides the interleaving and the faults
    * @param misfits the topics that have one more partition than the others
+   * @param counts by topic, what replaces {@code partitions}
    */
-  record Cluster(long seed, int partitions, Set<String> misfits, int instances, boolean hasFaults) {
+  record Cluster(long seed, int partitions, Set<String> misfits, int instances, boolean hasFaults, Map<String, Integer> counts) {
+    Cluster(long seed, int partitions, Set<String> misfits, int instances, boolean hasFaults) {
+      this(seed, partitions, misfits, instances, hasFaults, Map.of());
+    }
+
+    Cluster withCounts(Map<String, Integer> changed) {
+      return new Cluster(seed, partitions, misfits, instances, hasFaults, changed);
+    }
+
     int partitionsOf(String topic) {
-      return misfits.contains(topic) ? partitions + 1 : partitions;
+      return counts.getOrDefault(topic, partitions) + (misfits.contains(topic) ? 1 : 0);
     }
 
     int partitionOf(Event event) {
@@ -62,6 +73,27 @@ record Scenario(
         .filter(each -> each.id() == step.inputs().get(index))
         .findFirst()
         .orElseThrow();
+  }
+
+  List<Step> inputs(Step step) {
+    return IntStream.range(0, step.inputs().size()).mapToObj(index -> input(step, index)).toList();
+  }
+
+  List<Integer> writersOf(Step link) {
+    return inputs(link).stream().map(Step::application).distinct().toList();
+  }
+
+  /** The applications that have a task. */
+  List<Integer> applications() {
+    return steps.stream()
+        .filter(step -> step.kind() != Step.Kind.GLOBAL_TABLE)
+        .map(Step::application)
+        .distinct()
+        .toList();
+  }
+
+  long inputEndMs() {
+    return writes.stream().mapToLong(Write::atMs).max().orElse(Deployment.START_MS);
   }
 
   long graceMs(Step source) {
@@ -80,25 +112,32 @@ record Scenario(
         writes.stream().filter(write -> topics.contains(write.event().topic())).toList(),
         timing,
         cluster,
-        omitsCodecs);
+        omitsCodecs, chain);
   }
 
   Scenario withWrites(List<Write> changed) {
-    return new Scenario(steps, changed, timing, cluster, omitsCodecs);
+    return new Scenario(steps, changed, timing, cluster, omitsCodecs, chain);
   }
 
   Scenario on(Cluster changed) {
-    return new Scenario(steps, writes, timing, changed, omitsCodecs);
+    return new Scenario(steps, writes, timing, changed, omitsCodecs, chain);
   }
 
   Scenario withoutCodecs() {
-    return new Scenario(steps, writes, timing, cluster, true);
+    return new Scenario(steps, writes, timing, cluster, true, chain);
+  }
+
+  Scenario in(Chain changed) {
+    return new Scenario(steps, writes, timing, cluster, omitsCodecs, changed);
   }
 
   @Override
   public String toString() {
     StringBuilder text =
         new StringBuilder(cluster + "\n" + timing + (omitsCodecs ? ", without codecs\n" : "\n"));
+    if (!chain.equals(Chain.PLAIN)) {
+      text.append(chain).append('\n');
+    }
     steps.forEach(step -> text.append("  ").append(step).append('\n'));
     for (Write write : writes) {
       text.append(

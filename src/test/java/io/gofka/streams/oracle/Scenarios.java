@@ -125,6 +125,51 @@ final class Scenarios {
     return drawn.withInput(seed, List.of(Arrival.HISTORY, Arrival.LIVE));
   }
 
+  /** Two or three applications, the last of which depends on time; see {@link Chains}. */
+  static Scenario ofLinkedApplications(long seed) {
+    Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 24));
+    drawn.addLinkedApplications();
+    return drawn.withInput(
+        seed, List.of(Arrival.HISTORY, Arrival.LIVE, Arrival.LIVE, drawn.pick(List.of(Arrival.values()))));
+  }
+
+  private void addLinkedApplications() {
+    List<Integer> written = new ArrayList<>(List.of(addWriter(add(Kind.STREAM, List.of()))));
+    if (oneIn(4)) {
+      application += oneIn(4) ? 0 : 1;
+      written.add(addWriter(add(Kind.STREAM, List.of())));
+    } else if (oneIn(2)) {
+      application++;
+      written.set(0, addWriter(add(Kind.LINK, List.copyOf(written))));
+    }
+    application++;
+    if (written.size() == 2 && oneIn(3)) {
+      add(Kind.JOIN_STREAMS, written.stream().map(each -> add(Kind.LINK, List.of(each))).toList());
+    } else {
+      addTimed(addSometimes(Kind.KEY_BY, add(Kind.LINK, written)));
+    }
+    addOperators(oneIn(4) ? 1 : 0);
+  }
+
+  private int addWriter(int input) {
+    if (oneIn(4)) {
+      addOperators(random.nextInt(1, 4));
+      return input(Shape.STREAM, 20);
+    }
+    int moved = addSometimes(Kind.KEY_BY, input);
+    return oneIn(2) ? moved : addTimed(moved);
+  }
+
+  private int addTimed(int input) {
+    if (oneIn(4)) {
+      int other = oneIn(3) ? add(Kind.FILTER, List.of(input)) : addSource(Shape.STREAM);
+      return add(Kind.JOIN_STREAMS, oneIn(2) ? List.of(input, other) : List.of(other, input));
+    }
+    List<Kind> others =
+        List.of(Kind.HOPPING, Kind.DAILY, Kind.SLIDING, Kind.SESSION, Kind.SORTED, Kind.TIMERS);
+    return add(oneIn(2) ? Kind.TUMBLING : pick(others), List.of(input));
+  }
+
   private void addJoinOfTimedResults() {
     int stream = addSometimes(Kind.KEY_BY, add(Kind.STREAM, List.of()));
     Kind timed = pick(List.of(Kind.TUMBLING, Kind.HOPPING, Kind.SESSION, Kind.SORTED, Kind.TIMERS));

@@ -4,11 +4,12 @@ import io.gofka.streams.oracle.Scenario.Cluster;
 import io.gofka.streams.oracle.Scenario.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Removes faults, instances, partitions, steps and records while a scenario still fails. */
+/** Removes faults, outages, instances, partitions, steps and records while a scenario still fails. */
 final class Shrinker {
   private static final int MAX_RUNS = 150;
 
@@ -27,6 +28,7 @@ final class Shrinker {
     do {
       before = shrinker.smallest;
       shrinker.shrinkCluster();
+      shrinker.shrinkChain();
       shrinker.shrinkSteps();
       shrinker.shrinkInput();
     } while (!shrinker.smallest.equals(before));
@@ -50,7 +52,17 @@ final class Shrinker {
                 new Cluster(
                     old.seed(), old.partitions(), Set.of(), old.instances(), old.hasFaults()),
             old -> new Cluster(old.seed(), 1, old.misfits(), old.instances(), old.hasFaults()));
-    changes.forEach(change -> accept(smallest.on(change.apply(smallest.cluster()))));
+    for (UnaryOperator<Cluster> change : changes) {
+      accept(smallest.on(change.apply(smallest.cluster()).withCounts(smallest.cluster().counts())));
+    }
+    accept(smallest.on(smallest.cluster().withCounts(Map.of())));
+  }
+
+  private void shrinkChain() {
+    accept(smallest.in(smallest.chain().withOutages(Map.of())));
+    accept(smallest.in(smallest.chain().withSlow(List.of())));
+    accept(smallest.in(smallest.chain().withDenied(Set.of())));
+    accept(smallest.in(smallest.chain().withLinks(Map.of())));
   }
 
   private void shrinkSteps() {

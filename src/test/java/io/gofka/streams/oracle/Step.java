@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /**
  * One operator of a program.
  *
- * @param application 0, or 1 for the application that reads the output of application 0
+ * @param application from 0 on; a link belongs to its reader, which comes after its writers
  * @param inputs the ids of earlier steps
  * @param type only matters for joins
  * @param sizeMs the size of a window, the reach of a join, the delay of a timer, or a link's grace
@@ -45,7 +45,7 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     /** A stream that adds partition and offset of each record behind a repartition topic. */
     STREAM_WITH_ORIGINS(Shape.STREAM),
     GLOBAL_TABLE(Shape.GLOBAL),
-    /** The first application writes a topic, and the second application reads it. */
+    /** A topic that each input, a step of an earlier application, is written to. */
     LINK(Shape.STREAM, Shape.STREAM),
     FILTER(Shape.STREAM, Shape.STREAM),
     MAP(Shape.STREAM, Shape.STREAM),
@@ -140,9 +140,14 @@ record Step(int id, int application, Kind kind, List<Integer> inputs, JoinType t
     return new Step(id, application, kind, changed, type, sizeMs);
   }
 
+  Step withSizeMs(long changed) {
+    return new Step(id, application, kind, inputs, type, changed);
+  }
+
   @Override
   public String toString() {
-    return name()
+    return (application == 0 ? "" : "app" + application + ": ")
+        + name()
         + " = "
         + (kind.name().startsWith("JOIN") ? type + " " : "")
         + kind

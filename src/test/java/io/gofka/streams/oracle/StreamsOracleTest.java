@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @InCi
 @ExtendWith(QuietLogs.class)
 class StreamsOracleTest {
-  private static final Seeds SEEDS = Seeds.of(5, 10, 120).sharedBy(10);
+  private static final Seeds SEEDS = Seeds.of(5, 10, 90).sharedBy(10);
 
   @Test
   void randomApplicationsAgreeWithTheOracle() {

@@ -53,8 +53,18 @@ final class Wiring {
       if (step.application() == application) {
         add(step);
       } else if (step.kind() == Step.Kind.LINK) {
-        stream(step, 0).to(Topic.ofStrings(step.name()));
+        scenario.inputs(step).stream()
+            .filter(input -> input.application() == application)
+            .forEach(input -> write(streams.get(input.id()), step));
       }
+    }
+  }
+
+  private void write(KeyedStream<String, String> stream, Step link) {
+    if (scenario.chain().link(link).changesKeys()) {
+      stream.to(Topic.ofStrings(link.name()), Values::key);
+    } else {
+      stream.to(Topic.ofStrings(link.name()));
     }
   }
 
@@ -87,7 +97,10 @@ final class Wiring {
     Duration grace = ofMillis(scenario.graceMs(step));
     boolean isInner = step.type() == JoinType.INNER;
     return switch (step.kind()) {
-      case STREAM, LINK -> app.stream(Topic.ofStrings(name)).grace(grace);
+      case STREAM, LINK -> {
+        var all = app.stream(Topic.ofStrings(name));
+        yield scenario.chain().withoutGrace().contains(step.application()) ? all : all.grace(grace);
+      }
       case STREAM_AND_TABLE -> {
         var all = app.streamWithTombstones(Topic.ofStrings(name)).grace(grace);
         all.toWithTombstones(topic(step, Output.ROWS), value -> value);

@@ -8,6 +8,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
 import io.gofka.simulation.World;
 import io.gofka.streams.Streams;
 import io.gofka.streams.topology.Description;
@@ -37,7 +38,38 @@ public final class Deployment {
     void describe(Streams app, Function<String, Uni<String>> service);
   }
 
-  private record Application(Instances instances, Consumer<Machine> start, Nemesis nemesis) {}
+  /**
+   * A time in which no instance of an application runs.
+   *
+   * @param isCrash false if the instances are closed
+   */
+  public record Outage(long fromMs, long untilMs, boolean isCrash) {
+    public static final long FOREVER_MS = Long.MAX_VALUE;
+
+    public long lengthMs() {
+      return untilMs - fromMs;
+    }
+
+    boolean includes(long atMs) {
+      return fromMs <= atMs && atMs < untilMs;
+    }
+
+    @Override
+    public String toString() {
+      return "%s after %s ms %s"
+          .formatted(
+              isCrash ? "killed" : "closed",
+              fromMs - START_MS,
+              untilMs == FOREVER_MS ? "for good" : "for " + lengthMs() + " ms");
+    }
+  }
+
+  private record Application(
+      SimulatedCluster cluster, Instances instances, Consumer<Machine> start, Nemesis nemesis) {
+    void startMissingInstances() {
+      instances.all().stream().filter(machine -> machine.life().isEmpty()).forEach(start);
+    }
+  }
 
   private final World world;
   private final SimulatedCluster cluster;
@@ -55,8 +87,27 @@ public final class Deployment {
     return SimulatedCluster.timestampMs(world.nowMicros());
   }
 
-  public void create(String topic, int partitions) {
-    cluster.create(topic, partitions, Map.of());
+  /** Only compaction removes records from the topic. */
+  public void create(String topic, int partitions, String cleanupPolicy) {
+    cluster.create(topic, partitions, Map.of("cleanup.policy", cleanupPolicy, "retention.ms", "-1"));
+  }
+
+  /** Each fetch from the partition's backlog takes this long, and brings one record. */
+  public void slowDown(String topic, int partition, long msPerRecord) {
+    cluster.log(new TopicPartition(topic, partition)).slowDown(msPerRecord * MILLIS);
+  }
+
+  /** The application may neither describe nor read the topic. */
+  public void forbid(String application, String topic) {
+    applications.stream()
+        .map(Application::cluster)
+        .filter(own -> own.application().equals(application))
+        .forEach(own -> own.forbid(topic));
+  }
+
+  /** Removes all that the settings of each topic allow. */
+  public void clean() {
+    cluster.clean();
   }
 
   /** The partition that a producer chooses for this key. */
@@ -72,7 +123,7 @@ public final class Deployment {
   }
 
   /** The instances start when time passes. */
-  public void add(String name, int instanceCount, Definition definition) {
+  public void add(String name, int instanceCount, List<Outage> outages, Definition definition) {
     SimulatedCluster own = cluster.forApplication(name);
     Instances instances = new Instances(own);
     int standbys = (int) world.between(0, 1);
@@ -81,15 +132,28 @@ public final class Deployment {
       instances.add(standbys, isStatic, (int) world.between(1, 3), world.chance(0.7));
     }
     Consumer<Machine> start =
-        machine ->
+        machine -> {
+          if (outages.stream().noneMatch(outage -> outage.includes(timestampMs()))) {
             machine.start(
                 process -> {
                   Streams app = Streams.named(name);
                   definition.describe(app, value -> call(process, value));
                   return Description.of(app).finish();
                 });
-    applications.add(
-        new Application(instances, start, new Nemesis(own, instances, start, this::maybePause)));
+          }
+        };
+    var added =
+        new Application(own, instances, start, new Nemesis(own, instances, start, this::maybePause));
+    applications.add(added);
+    outages.forEach(outage -> schedule(outage, added));
+  }
+
+  private void schedule(Outage outage, Application application) {
+    Consumer<Machine> stop = outage.isCrash() ? Machine::crash : Machine::close;
+    world.at(micros(outage.fromMs()), () -> application.instances().running().forEach(stop));
+    if (outage.untilMs() != Outage.FOREVER_MS) {
+      world.at(micros(outage.untilMs()), application::startMissingInstances);
+    }
   }
 
   private void maybePause(Machine.Life life) {
@@ -106,13 +170,9 @@ public final class Deployment {
                 process.after(10 * cluster.faults().delayMicros(), () -> answer.complete(value)));
   }
 
-  /** Lets time pass without new faults. Instances that are down start first. */
+  /** Lets time pass without new faults. Instances that are down start first, outside outages. */
   public void run(long durationMs) {
-    for (Application each : applications) {
-      each.instances().all().stream()
-          .filter(machine -> machine.life().isEmpty())
-          .forEach(each.start());
-    }
+    applications.forEach(Application::startMissingInstances);
     world.runUntil(world.nowMicros() + durationMs * MILLIS);
   }
 

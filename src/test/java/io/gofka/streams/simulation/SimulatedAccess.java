@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The simulated cluster, as one process reaches it. */
 final class SimulatedAccess implements ClusterAccess {
@@ -36,8 +37,13 @@ final class SimulatedAccess implements ClusterAccess {
   @Override
   public Future<Map<String, TopicShape>> describe(Collection<String> topics) {
     List<String> names = List.copyOf(topics);
+    return askAbout(names, () -> Future.succeededFuture(cluster.shapes(names)));
+  }
+
+  private <T> Future<T> askAbout(List<String> topics, Supplier<Future<T>> broker) {
     return process.ask(
-        SimulatedProcess.Peer.LOGS, () -> Future.succeededFuture(cluster.shapes(names)));
+        SimulatedProcess.Peer.LOGS,
+        () -> cluster.denial(topics).map(Future::<T>failedFuture).orElseGet(broker));
   }
 
   @Override
@@ -69,8 +75,8 @@ final class SimulatedAccess implements ClusterAccess {
       Collection<TopicPartition> partitions, Function<SimulatedLog, T> question) {
     Map<TopicPartition, T> answers = new TreeMap<>();
     List<SimulatedLog> logs = partitions.stream().sorted().map(cluster::log).toList();
-    return process.ask(
-        SimulatedProcess.Peer.LOGS,
+    return askAbout(
+        partitions.stream().map(TopicPartition::topic).toList(),
         () ->
             Future.all(
                     logs.stream()

@@ -2,8 +2,10 @@ package io.gofka.streams.simulation;
 
 import static io.gofka.simulation.World.MILLIS;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.simulation.Violation;
 import io.gofka.simulation.World;
@@ -14,8 +16,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -43,6 +48,7 @@ final class SimulatedCluster {
   private final Map<String, TransactionalId> transactionalIds = new HashMap<>();
   private final GroupOffsets offsets = new GroupOffsets();
   private final Changelogs changelogs = new Changelogs(this);
+  private final Set<String> forbidden = new HashSet<>();
   private final SimulatedGroup group;
 
   /**
@@ -78,6 +84,23 @@ final class SimulatedCluster {
 
   String application() {
     return application;
+  }
+
+  /** This application may neither describe nor read the topic. */
+  void forbid(String topic) {
+    forbidden.add(topic);
+  }
+
+  /** What this application gets for a request that names these topics; empty if it is allowed. */
+  Optional<GofkaException> denial(Collection<String> names) {
+    return names.stream()
+        .filter(forbidden::contains)
+        .findFirst()
+        .map(
+            topic ->
+                new GofkaException.AccessDenied(
+                    "no right to the topic " + topic,
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED.toString()));
   }
 
   World world() {

@@ -54,6 +54,7 @@ final class SimulatedLog {
   private final Set<Promise<Void>> polls = new LinkedHashSet<>();
   private long logStartOffset;
   private long awayUntilMicros;
+  private long microsPerRecord;
 
   /**
    * @param committed is told each record when it is decided that it counts
@@ -125,7 +126,9 @@ final class SimulatedLog {
   /** Completes when there may be something to read at this offset, or after the wait. */
   Future<Void> poll(long offset, long maxWaitMicros) {
     if (offset < ends().lastStableOffset()) {
-      return Future.succeededFuture();
+      return microsPerRecord == 0
+          ? Future.succeededFuture()
+          : Future.future(slowly -> world.after(microsPerRecord, slowly::complete));
     }
     Promise<Void> poll = Promise.promise();
     polls.add(poll);
@@ -146,7 +149,8 @@ final class SimulatedLog {
     }
     List<StoredRecord> records = new ArrayList<>();
     long position = offset;
-    for (; position < ends.lastStableOffset() && records.size() < maxRecords; position++) {
+    int limit = microsPerRecord == 0 ? maxRecords : 1;
+    for (; position < ends.lastStableOffset() && records.size() < limit; position++) {
       Entry entry = entries.get((int) position);
       if (entry.isCommittedRecord() && !isCompacted(entry)) {
         records.add(entry.record());
@@ -205,6 +209,11 @@ final class SimulatedLog {
         .filter(Entry::isCommittedRecord)
         .map(Entry::record)
         .toList();
+  }
+
+  /** Each fetch from a backlog takes this long, and brings one record. */
+  void slowDown(long micros) {
+    microsPerRecord = micros;
   }
 
   void loseLeader(long micros) {

@@ -2,12 +2,14 @@ package io.gofka.streams.simulation;
 
 import static io.gofka.simulation.World.MILLIS;
 
+import io.gofka.client.GofkaException;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Reading;
 import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.Now;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -74,6 +76,13 @@ final class SimulatedReading implements Reading {
     }
 
     void fetch() {
+      Optional<GofkaException> denial = cluster.denial(List.of(log.partition().topic()));
+      if (denial.isPresent()) {
+        process.after(
+            cluster.faults().delayMicros(),
+            () -> then(() -> listener.onFailure(log.partition(), denial.get())));
+        return;
+      }
       Now asked = process.now();
       process
           .ask(

@@ -1,0 +1,64 @@
+package io.gofka.streams.oracle;
+
+import static io.gofka.streams.oracle.ChainExamples.crash;
+import static io.gofka.streams.oracle.StreamsOracleTest.check;
+import static io.gofka.streams.simulation.Deployment.START_MS;
+
+import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.oracle.Chain.SlowPartition;
+import io.gofka.streams.simulation.Deployment.Outage;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A chain of applications on the simulated cluster computes what one application would. */
+@InCi
+@ExtendWith(QuietLogs.class)
+class ChainsOracleTest {
+  private static final Scenario HOURS = ChainExamples.hoursOfTenMinutes();
+
+  @Test
+  void randomChainsAgreeWithTheOracle() {
+    Seeds.of(5, 20, 30).forEach(seed -> check(Chains.of(seed)));
+  }
+
+  @Test
+  void hoursAreExactWhileTheWriterCatchesUp() {
+    check(HOURS);
+  }
+
+  @Test
+  void hoursAreExactWhenTheReaderStartsWeeksAfterTheWriterHasRetired() {
+    var retired = new Outage(START_MS + Duration.ofMinutes(5).toMillis(), Outage.FOREVER_MS, false);
+    Outage weeks = crash(0, Duration.ofDays(21).toMillis());
+    check(HOURS.in(Chain.PLAIN.withOutages(Map.of(0, List.of(retired), 1, List.of(weeks)))));
+  }
+
+  @Test
+  void hoursAreExactWhenTheReaderMayNotReadTheStatusOfTheWriter() {
+    Outage untilWriterIsDone = crash(0, Duration.ofMinutes(5).toMillis());
+    check(
+        HOURS.in(
+            Chain.PLAIN.withOutages(Map.of(1, List.of(untilWriterIsDone))).withDenied(Set.of(1))));
+  }
+
+  @Test
+  void timeOfTheWriterCountsOnlyAfterItsRecordsAreRead() {
+    check(HOURS.in(Chain.PLAIN.withSlow(List.of(new SlowPartition("s3", 2, 1_000)))));
+  }
+
+  @Test
+  void recordsOfASlowTaskOfAStatelessWriterAreNotLate() {
+    check(ChainExamples.keysChangedByUnevenTasks());
+  }
+
+  @Test
+  void readerThatRestartsWaitsForTheWriterThatIsDown() {
+    check(ChainExamples.oneOfTwoWritersIsDown());
+  }
+}

@@ -70,9 +70,13 @@ record Chain(
         .toList();
   }
 
-  /** Clocks stand during an outage, and so last windows close that much later. */
+  /**
+   * How much later the last windows may close. Clocks stand during an outage, and a reader that is
+   * denied can't tell a writer that is done from a writer that is down.
+   */
   long lostTimeMs() {
-    return allOutages().mapToLong(Outage::lengthMs).filter(ms -> ms < MAX_WAIT_MS).sum();
+    return allOutages().mapToLong(Outage::lengthMs).filter(ms -> ms < MAX_WAIT_MS).sum()
+        + denied.size() * MAX_WAIT_MS;
   }
 
   private Stream<Outage> allOutages() {

@@ -75,7 +75,10 @@ final class ChainExamples {
             .mapToObj(
                 i ->
                     new Event(
-                        "s" + i % 2, Event.KEYS.get(i / 2 % 4), "v" + i, START_MS + i / 8 * 30_000L))
+                        "s" + i % 2,
+                        Event.KEYS.get(i / 2 % 4),
+                        "v" + i,
+                        START_MS + i / 8 * 30_000L))
             .map(record -> new Write(record, record.timestampMs()))
             .toList(),
         Map.of("s0", 2, "s1", 1, "s2", 3),

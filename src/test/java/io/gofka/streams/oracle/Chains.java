@@ -159,12 +159,16 @@ final class Chains {
 
   private void stopWriter(int writer) {
     long fromMs =
-        random.nextLong(START_MS + 500, pick(START_MS + 10_000, inputEndMs + 160_000, inputEndMs + 5_000));
+        random.nextLong(
+            START_MS + 500, pick(START_MS + 10_000, inputEndMs + 160_000, inputEndMs + 5_000));
     long lengthMs = pick(4L, 10L, 58L) * MINUTE_MS;
     add(writer, fromMs, fromMs + lengthMs);
     if (oneIn(2)) {
       long restartMs = fromMs + random.nextLong(lengthMs);
-      add(random.nextInt(writer + 1, lastApplication + 1), restartMs, restartMs + pick(2_000L, 40_000L));
+      add(
+          random.nextInt(writer + 1, lastApplication + 1),
+          restartMs,
+          restartMs + pick(2_000L, 40_000L));
     }
   }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,7 +25,14 @@ class ChainsOracleTest {
 
   @Test
   void randomChainsAgreeWithTheOracle() {
-    Seeds.of(5, 20, 30).forEach(seed -> check(Chains.of(seed)));
+    Seeds.of(2, 2, 30).forEach(seed -> check(Chains.of(seed)));
+  }
+
+  /** In these chains, a reader that goes by its input's timestamps alone has late records. */
+  @Test
+  void readersWaitForTheirWriters() {
+    Seeds.exactly(LongStream.of(8, 20, 24, 30, 32, 35, 52, 53))
+        .forEach(seed -> check(Chains.of(seed)));
   }
 
   @Test
@@ -41,10 +49,7 @@ class ChainsOracleTest {
 
   @Test
   void hoursAreExactWhenTheReaderMayNotReadTheStatusOfTheWriter() {
-    Outage untilWriterIsDone = crash(0, Duration.ofMinutes(5).toMillis());
-    check(
-        HOURS.in(
-            Chain.PLAIN.withOutages(Map.of(1, List.of(untilWriterIsDone))).withDenied(Set.of(1))));
+    check(HOURS.in(Chain.PLAIN.withDenied(Set.of(1))));
   }
 
   @Test
@@ -59,6 +64,8 @@ class ChainsOracleTest {
 
   @Test
   void readerThatRestartsWaitsForTheWriterThatIsDown() {
-    check(ChainExamples.oneOfTwoWritersIsDown());
+    Scenario scenario = ChainExamples.oneOfTwoWritersIsDown();
+    check(scenario);
+    check(scenario.in(scenario.chain().withDenied(Set.of(2))));
   }
 }

@@ -39,7 +39,8 @@ final class Oracle {
   }
 
   /**
-   * @param committed the whole input and the output so far, in the order of their commits; the records of a link's partition in the order of their offsets
+   * @param committed the whole input and the output so far, in the order of their commits; the
+   *     records of a link's partition in the order of their offsets
    */
   static Optional<Mismatch> firstMismatch(Scenario scenario, List<Write> committed) {
     try {

@@ -99,13 +99,13 @@ class OracleTest {
   }
 
   @Test
-  void readerThatCannotFollowItsWriterMustWaitOnlyUntilAPartitionIsQuiet() {
+  void readerMustWaitAnHourForItsWriter() {
     Write first = Examples.live("s2", "first", 0, 0);
-    Write soon = Examples.live("s2", "next", 0, 90_000);
+    Write withinAnHour = Examples.live("s2", "next", 0, 3_500_000);
     Write afterAnHour = Examples.live("s2", "next", 0, 3_700_000);
     Chain denied = Chain.PLAIN.withDenied(Set.of(2));
 
-    assertTrue(mustWait(denied, List.of(first, soon)));
+    assertTrue(mustWait(denied, List.of(first, withinAnHour)));
     assertFalse(mustWait(denied, List.of(first, afterAnHour)));
     assertTrue(mustWait(secondWriterDownFor(3_500_000), List.of(first, afterAnHour)));
     assertFalse(mustWait(secondWriterDownFor(3_600_000), List.of(first, afterAnHour)));

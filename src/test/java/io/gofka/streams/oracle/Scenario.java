@@ -17,7 +17,12 @@ import java.util.stream.IntStream;
  * @param omitsCodecs the program calls {@code withCodec} only where an operator demands it
  */
 record Scenario(
-    List<Step> steps, List<Write> writes, Timing timing, Cluster cluster, boolean omitsCodecs, Chain chain) {
+    List<Step> steps,
+    List<Write> writes,
+    Timing timing,
+    Cluster cluster,
+    boolean omitsCodecs,
+    Chain chain) {
   Scenario(List<Step> steps, List<Write> writes, Timing timing, Cluster cluster) {
     this(steps, writes, timing, cluster, false, Chain.PLAIN);
   }
@@ -50,7 +55,13 @@ record Scenario(
    * @param misfits the topics that have one more partition than the others
    * @param counts by topic, what replaces {@code partitions}
    */
-  record Cluster(long seed, int partitions, Set<String> misfits, int instances, boolean hasFaults, Map<String, Integer> counts) {
+  record Cluster(
+      long seed,
+      int partitions,
+      Set<String> misfits,
+      int instances,
+      boolean hasFaults,
+      Map<String, Integer> counts) {
     Cluster(long seed, int partitions, Set<String> misfits, int instances, boolean hasFaults) {
       this(seed, partitions, misfits, instances, hasFaults, Map.of());
     }
@@ -112,7 +123,8 @@ record Scenario(
         writes.stream().filter(write -> topics.contains(write.event().topic())).toList(),
         timing,
         cluster,
-        omitsCodecs, chain);
+        omitsCodecs,
+        chain);
   }
 
   Scenario withWrites(List<Write> changed) {

@@ -130,7 +130,9 @@ final class Scenarios {
     Scenarios drawn = new Scenarios(Long.rotateLeft(~seed, 24));
     drawn.addLinkedApplications();
     return drawn.withInput(
-        seed, List.of(Arrival.HISTORY, Arrival.LIVE, Arrival.LIVE, drawn.pick(List.of(Arrival.values()))));
+        seed,
+        List.of(
+            Arrival.HISTORY, Arrival.LIVE, Arrival.LIVE, drawn.pick(List.of(Arrival.values()))));
   }
 
   private void addLinkedApplications() {

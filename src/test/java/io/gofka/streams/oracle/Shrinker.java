@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Removes faults, outages, instances, partitions, steps and records while a scenario still fails. */
+/**
+ * Removes faults, outages, instances, partitions, steps and records while a scenario still fails.
+ */
 final class Shrinker {
   private static final int MAX_RUNS = 150;
 

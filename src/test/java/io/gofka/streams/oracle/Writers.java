@@ -48,7 +48,9 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
     return true;
   }
 
-  /** Before the writer's first record, the clock of this or another topic moves quiet partitions. */
+  /**
+   * Before the writer's first record, the clock of this or another topic moves quiet partitions.
+   */
   private boolean isPassedByClock(List<Write> own) {
     long knownMs = firstSeenMs(own);
     long oldestMs = own.stream().mapToLong(Writers::timestampMs).min().orElseThrow();
@@ -87,13 +89,13 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
     return isReaderDown ? Long.MAX_VALUE : firstMs + SPREAD_MS;
   }
 
-  /** A reader that can't follow the writer's status waits only until a partition is quiet. */
+  /** A reader stops waiting for a writer of which it has heard nothing for an hour. */
   private boolean isGivenUp(int writer, List<Write> own) {
     long beginMs = scenario.writersOf(link).size() == 1 ? firstSeenMs(own) : startMs();
     Map<Integer, Long> lastSeenMs = new HashMap<>();
     for (Write write : own) {
       long silentMs = seenMs(write) - lastSeenMs.getOrDefault(partitionOf(write), beginMs);
-      if (silentMs > QUIET_MS && !isFollowedUntil(writer, write.atMs())) {
+      if (silentMs > patienceMs(writer, write.atMs())) {
         return true;
       }
       lastSeenMs.put(partitionOf(write), seenMs(write));
@@ -101,10 +103,15 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
     return false;
   }
 
-  private boolean isFollowedUntil(int writer, long atMs) {
-    return !scenario.chain().denied().contains(link.application())
-        && scenario.chain().outagesOf(writer).stream()
-            .noneMatch(down -> down.lengthMs() >= Chain.MAX_WAIT_MS && down.untilMs() <= atMs);
+  /** How long a partition may have had no record of the writer before this time. */
+  private long patienceMs(int writer, long atMs) {
+    if (scenario.chain().outagesOf(writer).stream()
+        .anyMatch(down -> down.lengthMs() >= Chain.MAX_WAIT_MS && down.untilMs() <= atMs)) {
+      return QUIET_MS;
+    }
+    // Without the writer's status, only its records show that it runs.
+    boolean isDenied = scenario.chain().denied().contains(link.application());
+    return isDenied ? Chain.MAX_WAIT_MS : Limits.UNBOUNDED_MS;
   }
 
   private long firstSeenMs(List<Write> writes) {

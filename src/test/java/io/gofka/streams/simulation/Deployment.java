@@ -89,7 +89,8 @@ public final class Deployment {
 
   /** Only compaction removes records from the topic. */
   public void create(String topic, int partitions, String cleanupPolicy) {
-    cluster.create(topic, partitions, Map.of("cleanup.policy", cleanupPolicy, "retention.ms", "-1"));
+    cluster.create(
+        topic, partitions, Map.of("cleanup.policy", cleanupPolicy, "retention.ms", "-1"));
   }
 
   /** Each fetch from the partition's backlog takes this long, and brings one record. */
@@ -143,7 +144,8 @@ public final class Deployment {
           }
         };
     var added =
-        new Application(own, instances, start, new Nemesis(own, instances, start, this::maybePause));
+        new Application(
+            own, instances, start, new Nemesis(own, instances, start, this::maybePause));
     applications.add(added);
     outages.forEach(outage -> schedule(outage, added));
   }

@@ -121,13 +121,19 @@ public interface Streams {
 
   /**
    * When a partition has been read to its end and gets no record for so long, its time follows the
-   * wall clock, at this distance. Older records that come afterwards are late.
+   * wall clock, at this distance. Older records that come afterwards are late, also those of an
+   * {@linkplain #waitForWriters application that writes the topic}.
    *
    * <p>Without this setting, a partition is quiet after 150 seconds. It then follows the timestamps
-   * of its topic, 150 seconds later, which also suits history and delayed input.
+   * of its topic, 150 seconds later, which also suits history and delayed input. To close the last
+   * windows of history at once, see {@link RunningStreams#completeUntil}.
+   *
+   * <p>For a program that doesn't call this method, the system property {@code
+   * gofka.streams.idle.after} or else the environment variable {@code GOFKA_STREAMS_IDLE_AFTER} can
+   * set a duration such as {@code 10s}. {@link TestDriver} ignores both.
    *
    * <p>In detail, these rules then apply to the topics that lead to a window, a join of streams,
-   * {@code sorted} or {@code process}:
+   * {@code sorted}, {@code process} or an output:
    *
    * <ol>
    *   <li>Each topic has a clock: its highest timestamp, plus the time since that timestamp was
@@ -161,6 +167,45 @@ public interface Streams {
    */
   default Streams maxTimeAhead(Duration duration) {
     throw new UnsupportedOperationException("this application has no limit for timestamps");
+  }
+
+  /**
+   * How long windows and timers wait for an application that writes an input and is down. Default:
+   * an hour. They wait without limit for a writer that runs and is behind.
+   *
+   * <p>The time of an input never passes the time of the applications that write it with {@code
+   * to}. So a chain of applications computes what one application would. In detail:
+   *
+   * <ul>
+   *   <li>A writer counts from the first of its records that this application reads. Of several
+   *       writers, the slowest counts; a topic can have 16.
+   *   <li>A writer stops counting 150 seconds after this duration. If it is reset, or runs an
+   *       instance that writes no time header, it stops counting 150 seconds after its last header.
+   *   <li>Without {@code Read} on the topic {@code WRITER.streams}, only the writer's records tell
+   *       its time, so a result waits for the writer's next records. When none have come for this
+   *       duration, time goes on, but later by this duration, for a day.
+   *   <li>A writer doesn't count if it computes the input from this application's own output, if
+   *       the stream takes its timestamps from the values, or while a partition is {@linkplain
+   *       #idleAfter idle}.
+   * </ul>
+   */
+  default Streams waitForWriters(Duration duration) {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
+  /** No window or timer {@linkplain #waitForWriters waits} for the application of this name. */
+  default Streams ignoreWriter(String application) {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
+  /**
+   * Leaves out the header {@code gofka.time}, so that no reader {@linkplain #waitForWriters waits}
+   * for this application. By default, {@code to} adds the header to a partition's first and last
+   * record in each transaction, and to all records of a compacted topic. It has about 40 bytes.
+   * Applications remove it on reading, and {@link TestDriver} never shows it.
+   */
+  default Streams withoutTimeHeader() {
+    throw OwnTypes.refuse("Streams", "Streams.named");
   }
 
   /**

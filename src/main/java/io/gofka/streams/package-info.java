@@ -35,7 +35,8 @@
  *   <li>{@code APP.queries} has 16 partitions, and keeps the queries and answers between instances
  *       for 10 minutes.
  *   <li>{@code APP.streams} has one compacted partition with JSON: the application's id, the graph
- *       of each version, and the status of each instance.
+ *       of each version, the status of each instance, the time of each task at the outputs, the
+ *       applications that write the inputs, and the time up to which the input is complete.
  * </ul>
  *
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code

@@ -18,11 +18,16 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.InstanceBuilder;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
+import io.gofka.streams.Window;
+import io.gofka.streams.Windows;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -79,6 +84,35 @@ class StreamsCommandIT {
   }
 
   @Test
+  void completeClosesTheLastDayOfHistory() {
+    Topic<String, String> visits = Topic.ofStrings("visits");
+    Topic<String, Long> days = Topic.of("days", Codec.string(), Codec.int64());
+    Streams app = Streams.named("daily");
+    app.stream(visits, Instant::parse)
+        .grace(Duration.ofMinutes(5))
+        .aggregate("days", Windows.daily(ZoneOffset.UTC), Aggregate.count())
+        .results()
+        .map(Window::value)
+        .to(days);
+    try (Gofka kafka = Gofka.connect(FIXTURE.bootstrap())) {
+      await(kafka.admin().ensureTopic(visits.name(), 2));
+      await(kafka.admin().ensureTopic(days.name(), 1));
+      await(kafka.send(visits.record("home", "2020-01-01T08:00:00Z")));
+      try (RunningStreams running = app.on(kafka).start()) {
+        await(running.ready());
+        String command = "streams complete daily --yes --until ";
+        assertTrue(gofka(2, command + "2020-01-32").contains("--until takes now, an age"));
+        assertTrue(gofka(1, command + "2920-01-02").contains("between 1970 and now"));
+
+        var done = new JsonObject(gofka(0, command + "2020-01-02T00:00Z --json"));
+        assertEquals(1, done.getInteger("done"));
+        assertEquals(1L, await(kafka.read(days, Position.earliest()).toUni()).value());
+      }
+      gofka(0, "streams reset daily --yes");
+    }
+  }
+
+  @Test
   void applicationIsListedAndShownAndAfterAResetComputesEverythingAgain(@TempDir Path folder) {
     try (Gofka kafka = Gofka.connect(FIXTURE.bootstrap())) {
       for (String topic : List.of(LINES.name(), COUNTS.name(), "video.streams")) {
@@ -113,6 +147,7 @@ class StreamsCommandIT {
       first.close();
       assertThrows(GofkaException.Refused.class, () -> await(tooEarly.apply()));
       assertTrue(gofka(0, "streams reset words --dry-run").contains("  words.counts.changelog\n"));
+      assertTrue(gofka(0, "streams reset words --dry-run").contains("count them twice or as late"));
       String stopped = gofka(0, "streams words");
       assertTrue(
           stopped.matches("(?s)words: no instance runs, 2 tasks\n.*\nlines +0 +1 +[^\n]+ ago +-\n"),

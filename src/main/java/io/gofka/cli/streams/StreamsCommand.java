@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       StreamsCommand.ListApplications.class,
       StreamsCommand.Describe.class,
+      CompleteCommand.class,
       StreamsCommand.ResetApplication.class,
       HelpCommand.class
     })
@@ -133,7 +134,7 @@ public final class StreamsCommand implements Callable<Integer> {
   /**
    * @param commands what could stand there instead of the name
    */
-  private static Application find(
+  static Application find(
       ClientConnection connection, Applications applications, String name, Set<String> commands) {
     return connection
         .await(applications.read(name))
@@ -211,9 +212,10 @@ public final class StreamsCommand implements Callable<Integer> {
                 connection,
                 List.of(reset),
                 (plans, out) -> {
-                  out.println(Sentences.begin(reset + ":"));
+                  out.println(Sentences.begin(reset.summary() + ":"));
                   reset.topics().forEach(topic -> out.println("  " + topic));
                   out.println("Input and output topics stay as they are.");
+                  reset.warning().ifPresent(text -> out.println(Sentences.begin(text + ".")));
                 });
           });
     }

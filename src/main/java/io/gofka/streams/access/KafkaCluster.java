@@ -111,10 +111,12 @@ final class KafkaCluster implements ClusterAccess {
   private TopicShape shape(int partitions, Map<String, Setting> all) {
     int ofTopic = value(all, "max.message.bytes").map(Integer::valueOf).orElse(Integer.MAX_VALUE);
     int limit = Math.min(ofTopic, client.sending().maxRequestBytes());
+    String policy = value(all, "cleanup.policy").orElse("");
     return new TopicShape(
         partitions,
         limit - FORMAT_BYTES - limit / BYTES_PER_ADDED_BYTE,
-        value(all, "cleanup.policy").orElse("").contains("delete"),
+        policy.contains("delete"),
+        policy.contains("compact"),
         value(all, "delete.retention.ms")
             .map(Long::valueOf)
             .orElse(TopicShape.DEFAULT_DELETE_RETENTION_MS));

@@ -5,6 +5,7 @@ import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.value.OwnTypes;
 import io.gofka.client.value.Place;
+import io.gofka.common.http.Variables;
 import io.gofka.streams.InstanceBuilder;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.access.ClientAccess;
@@ -114,7 +115,7 @@ public final class Builder implements InstanceBuilder {
 
   @Override
   public RunningStreams start() {
-    Topology topology = app.finish();
+    Topology topology = app.finish().withDefaultsOf(new Variables(System.getenv()));
     ClientAccess client = new ClientAccess(kafka, topology.name());
     StoreOpener store =
         folder.map(where -> opener(where, client.threads().randomId())).orElse(StoreOpener.HEAP);

@@ -23,7 +23,13 @@ import java.util.stream.Collectors;
  */
 final class CommittedInputs {
   private static final long ASK_EVERY_MS = 1_000;
-  private static final long ASK_FOR_ENDS_EVERY_MS = 10_000;
+
+  /** Where only the readers of an output need the clocks. A longer gap would count as an outage. */
+  private static final long ASK_UNTIMED_EVERY_MS = 4_000;
+
+  /** Once in so many times. */
+  private static final int ASK_FOR_ENDS_EVERY = 10;
+
   private static final long DELETE_EVERY_MS = 30_000;
 
   private final Scope scope;
@@ -31,10 +37,12 @@ final class CommittedInputs {
   private final Topics topics;
   private final Warnings warnings;
   private final Set<String> timed;
+  private final Set<String> withTime;
+  private final long askEveryMs;
   private final Set<String> repartitions;
   private final Map<TopicPartition, Long> deletable = new TreeMap<>();
   private final boolean usesClocks;
-  private final TopicClocks clocks = new TopicClocks();
+  private final TopicClocks clocks;
   private TopicClocks.Snapshot snapshot = TopicClocks.Snapshot.NONE;
   private long endsDueAtMs = Long.MIN_VALUE;
   private boolean hasRecords;
@@ -48,6 +56,11 @@ final class CommittedInputs {
     this.warnings = warnings;
     Topology topology = topics.layout().topology();
     this.timed = new TreeSet<>(topology.timedInputs());
+    this.withTime = new TreeSet<>(topology.inputsWithTime());
+    this.askEveryMs = timed.isEmpty() ? ASK_UNTIMED_EVERY_MS : ASK_EVERY_MS;
+    this.clocks =
+        new TopicClocks(
+            withTime.stream().filter(topic -> !timed.contains(topic)).collect(Collectors.toSet()));
     this.usesClocks = topology.time().idleAfterMs().isEmpty();
     this.repartitions =
         topology.sources().stream()
@@ -68,7 +81,7 @@ final class CommittedInputs {
 
   /** See {@link Task#onLastRecord}. */
   long lastRecordMs() {
-    return hasRecords ? lastRecordMs : Times.FOREVER_MS;
+    return timedOffsets.isEmpty() ? Times.FOREVER_MS : lastRecordMs;
   }
 
   TopicClocks.Snapshot clocks() {
@@ -78,8 +91,8 @@ final class CommittedInputs {
   void onCommitted(Map<TopicPartition, InputOffset> offsets) {
     offsets.forEach(
         (partition, at) -> {
-          if (at.hasTime() && timed.contains(partition.topic())) {
-            hasRecords = true;
+          if (at.hasTime() && withTime.contains(partition.topic())) {
+            hasRecords |= timed.contains(partition.topic());
             boolean hasMoved =
                 !Objects.equals(timedOffsets.put(partition, at.offset()), at.offset());
             if (hasMoved) {
@@ -93,8 +106,9 @@ final class CommittedInputs {
   }
 
   private void askForOffsets() {
-    if (!timed.isEmpty() && (usesClocks || !hasRecords || !repartitions.isEmpty())) {
-      scope.ask(() -> access.recentOffsets(topics.partitionsOf(timed)), this::onOffsets);
+    boolean awaitsRecords = timed.isEmpty() ? timedOffsets.isEmpty() : !hasRecords;
+    if (!withTime.isEmpty() && (usesClocks || awaitsRecords || !repartitions.isEmpty())) {
+      scope.ask(() -> access.recentOffsets(topics.partitionsOf(withTime)), this::onOffsets);
     }
   }
 
@@ -105,16 +119,16 @@ final class CommittedInputs {
     onCommitted(offsets);
     snapshot = clocks.onOffsets(offsets, scope.now());
     if (usesClocks && scope.now().nowMs() >= endsDueAtMs) {
-      scope.ask(() -> access.ends(topics.partitionsOf(timed)), this::onEnds);
+      scope.ask(() -> access.ends(topics.partitionsOf(withTime)), this::onEnds);
     } else {
-      scope.later(ASK_EVERY_MS, this::askForOffsets);
+      scope.later(askEveryMs, this::askForOffsets);
     }
   }
 
   private void onEnds(Map<TopicPartition, ClusterAccess.LogEnds> ends) {
     ends.forEach((partition, log) -> clocks.onHighWatermark(partition, log.highWatermark()));
-    endsDueAtMs = scope.now().nowMs() + ASK_FOR_ENDS_EVERY_MS;
-    scope.later(ASK_EVERY_MS, this::askForOffsets);
+    endsDueAtMs = scope.now().nowMs() + askEveryMs * ASK_FOR_ENDS_EVERY;
+    scope.later(askEveryMs, this::askForOffsets);
   }
 
   private void deleteRecords() {

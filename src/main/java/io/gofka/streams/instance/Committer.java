@@ -25,6 +25,7 @@ final class Committer {
 
   private final Scope scope;
   private final Commits commits;
+  private final OutputFloors floors;
   private final CommitCycle cycle;
   private final Warnings warnings;
   private final Alarm alarm;
@@ -32,9 +33,15 @@ final class Committer {
   private final Set<RunningTask> withoutRoom = new LinkedHashSet<>();
   private final List<Waiter> waiters = new ArrayList<>();
 
-  Committer(Scope scope, Commits commits, OptionalLong commitEveryMs, Warnings warnings) {
+  Committer(
+      Scope scope,
+      Commits commits,
+      OutputFloors floors,
+      OptionalLong commitEveryMs,
+      Warnings warnings) {
     this.scope = scope;
     this.commits = commits;
+    this.floors = floors;
     this.cycle = new CommitCycle(commitEveryMs);
     this.warnings = warnings;
     this.alarm = new Alarm(scope, this::advance);
@@ -124,6 +131,7 @@ final class Committer {
     Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
     batches.forEach(batch -> offsets.putAll(batch.offsets()));
     List<EncodedRecord> records = SealedBatch.recordsOf(batches, scope.now().timestampMs());
+    floors.addHeaders(records, owners);
     owners.forEach(task -> records.addAll(task.dropRecords()));
     scope.when(
         commits.commit(records, offsets),

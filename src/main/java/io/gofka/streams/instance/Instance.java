@@ -19,6 +19,7 @@ import io.gofka.streams.task.InstanceStatus;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.topology.Topology;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -61,12 +62,13 @@ public final class Instance {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /** These four are {@code null} until the start has got so far. */
+  /** These five are {@code null} until the start has got so far. */
   private volatile LocalTasks tasks;
 
   private DropTopic drops;
   private Future<StoreOpener.Opened> store;
   private volatile Member member;
+  private SharedTime time;
 
   private Optional<Throwable> failure = Optional.empty();
   private volatile boolean isClosing;
@@ -129,7 +131,7 @@ public final class Instance {
 
   private void loadGlobalTables(LocalStates states, String id) {
     GlobalTables globals = new GlobalTables(working, access, topics, states, workers, queries);
-    statusTopic.report(id, topology.graph(), this::status, warnings);
+    statusTopic.report(id, topology, this::status, warnings);
     topics.onChanged(globals::onTopicsChanged);
     working.when(globals.load(), loaded -> join(states, globals, id));
   }
@@ -139,6 +141,7 @@ public final class Instance {
     tasks = new LocalTasks(working, membership, topics, states);
     member = access.join(topics.inputs(), options.instanceId(), tasks);
     Commits commits = access.commits(topology.name() + "." + id, member);
+    time = new SharedTime(working, access, topics, warnings);
     Parts parts =
         new Parts(
             threads,
@@ -152,10 +155,11 @@ public final class Instance {
             states,
             new Readers(working, access),
             new Readers(working, access),
-            new Committer(working, commits, options.commitEveryMs(), warnings),
+            new Committer(working, commits, time.floors(), options.commitEveryMs(), warnings),
             drops,
             new Calls(working, threads),
             new CommittedInputs(working, access, topics, warnings),
+            time,
             new BacklogChecks(working, access, topics),
             warnings,
             queries,
@@ -169,6 +173,7 @@ public final class Instance {
     TaskMeters.start(access.observer().meters(), topology.name(), working, this::status);
     parts.committer().start();
     parts.committed().start();
+    time.start();
     working.when(tasks.ready(), ready::complete);
   }
 
@@ -207,6 +212,28 @@ public final class Instance {
   /** From any thread. Each task notices it at its next turn, within a second. */
   void setPaused(boolean paused) {
     isPaused = paused;
+  }
+
+  /** From any thread. */
+  CompletableFuture<Void> completeUntil(Instant until) {
+    return ready.thenCompose(
+        any -> {
+          CompletableFuture<Void> stored = new CompletableFuture<>();
+          if (closed.isDone()) { // The loop may be gone.
+            stored.completeExceptionally(whyEnded());
+          } else {
+            threads.onLoop(() -> store(until, stored));
+          }
+          return stored;
+        });
+  }
+
+  private void store(Instant until, CompletableFuture<Void> stored) {
+    if (working.hasEnded()) {
+      stored.completeExceptionally(whyEnded());
+    } else {
+      statusTopic.complete(until, stored);
+    }
   }
 
   QueryRouter queries() {
@@ -284,7 +311,9 @@ public final class Instance {
     boolean isFenced = failure.filter(GofkaException.Fenced.class::isInstance).isPresent();
     return Future.join(
         member == null ? Future.succeededFuture() : member.leave(),
-        isFenced ? Future.succeededFuture() : statusTopic.close());
+        isFenced
+            ? Future.succeededFuture()
+            : statusTopic.close(time == null ? List.of() : time.floors().takeNews()));
   }
 
   private Future<?> closeStore() {

@@ -14,6 +14,7 @@ import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.TaskId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +102,13 @@ final class Opening {
 
   private void askForEnds() {
     List<TopicPartition> all =
-        Stream.concat(inputs.keySet().stream(), changelogs.stream()).toList();
-    scope.ask(() -> parts.access().ends(all), this::restore);
+        Stream.of(inputs.keySet(), changelogs, parts.time().partitions())
+            .flatMap(Collection::stream)
+            .distinct()
+            .toList();
+    scope.ask(
+        () -> parts.access().ends(all),
+        ends -> parts.time().whenKnown(ends, scope, () -> restore(ends)));
   }
 
   private void restore(Map<TopicPartition, LogEnds> ends) {

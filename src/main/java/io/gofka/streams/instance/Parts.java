@@ -29,6 +29,7 @@ record Parts(
     DropTopic drops,
     Calls calls,
     CommittedInputs committed,
+    SharedTime time,
     BacklogChecks backlog,
     Warnings warnings,
     QueryRouter queries,

@@ -24,6 +24,11 @@ final class Readers implements Reading.Listener {
     default void onFetchFailed() {}
 
     void onOutOfRange(long offset);
+
+    /** The partition can't be read any more. Unless this returns true, the instance stops. */
+    default boolean handles(Throwable cause) {
+      return false;
+    }
   }
 
   private final Scope scope;
@@ -126,6 +131,12 @@ final class Readers implements Reading.Listener {
 
   @Override
   public void onFailure(TopicPartition partition, Throwable cause) {
-    scope.run(() -> scope.stopInstance(cause));
+    scope.run(
+        () -> {
+          Reader reader = readers.get(partition);
+          if (reader == null || !reader.handles(cause)) {
+            scope.stopInstance(cause);
+          }
+        });
   }
 }

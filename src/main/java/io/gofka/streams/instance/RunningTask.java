@@ -5,8 +5,10 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.query.LocalState;
 import io.gofka.streams.query.Question;
 import io.gofka.streams.state.Store;
+import io.gofka.streams.task.InputBounds;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Now;
+import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
 import io.gofka.streams.task.TaskStatus;
@@ -142,6 +144,11 @@ final class RunningTask implements LocalState {
     return hasStoppedDeferring;
   }
 
+  /** See {@link Task#sealedTimes}. Only while a batch waits for its commit. */
+  Map<String, OutputTime> sealedTimes() {
+    return sealed.times();
+  }
+
   /** The event runs in the next turn, which {@link #wake} asks for. */
   void tell(Consumer<Task> event) {
     events.add(event);
@@ -240,6 +247,8 @@ final class RunningTask implements LocalState {
     }
     TopicClocks.Snapshot clocks = parts.committed().clocks();
     events.add(0, each -> each.onClocks(clocks));
+    InputBounds bounds = parts.time().bounds();
+    events.add(0, each -> each.onBounds(bounds));
     long lastRecordMs = parts.committed().lastRecordMs();
     tell(each -> each.onLastRecord(lastRecordMs));
     boolean mayDefer = parts.mayDefer().getAsBoolean();
@@ -255,7 +264,7 @@ final class RunningTask implements LocalState {
         new Turn(
             events,
             questions.stream().map(Asked::question).toList(),
-            isToSeal,
+            isToSeal && parts.time().maySeal(),
             isLast || parts.isPaused().getAsBoolean() ? 0 : parts.committer().roomBytes(this));
     boolean isCommitDue =
         (!changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS)
@@ -334,6 +343,10 @@ final class RunningTask implements LocalState {
         scope.when(parts.keys().update(), done -> onSampleUpdated());
       } else if (effect instanceof TaskEffect.BacklogNeeded needed) {
         parts.backlog().ask(this, needed.isUrgent());
+      } else if (effect instanceof TaskEffect.HeaderRead read) {
+        parts.time().onHeader(read);
+      } else if (effect instanceof TaskEffect.TimeReached reached) {
+        parts.time().floors().onReached(id, reached);
       } else if (effect instanceof TaskEffect.Stopped stopped) {
         parts.warnings().warn(TaskEffect.Stopped.class, stopped.problem(), Optional.empty());
         parts.finishWith().accept(stopped.cause());

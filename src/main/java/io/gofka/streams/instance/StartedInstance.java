@@ -6,6 +6,8 @@ import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.StateReader;
 import io.gofka.streams.query.TypedQueries;
 import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link RunningStreams}: an {@link Instance} for other threads. */
@@ -48,6 +50,12 @@ final class StartedInstance implements RunningStreams, TypedQueries {
   @Override
   public void resume() {
     instance.setPaused(false);
+  }
+
+  @Override
+  public Uni<Void> completeUntil(Instant time) {
+    Objects.requireNonNull(time, "time");
+    return Uni.createFrom().deferred(() -> uniOf(instance.completeUntil(time)));
   }
 
   @Override

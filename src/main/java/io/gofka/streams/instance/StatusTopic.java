@@ -7,17 +7,21 @@ import io.gofka.streams.access.Threads;
 import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
+import io.gofka.streams.status.Completion;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StatusReader;
 import io.gofka.streams.status.StatusRecords;
+import io.gofka.streams.status.TimeRecords;
 import io.gofka.streams.task.TaskStatus;
-import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
 import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Topology;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -96,14 +100,17 @@ final class StatusTopic {
   }
 
   /** Reports now, and then whenever that is due. One that fails isn't repeated. */
-  void report(String instance, Graph graph, Supplier<List<TaskStatus>> tasks, Warnings warnings) {
+  void report(
+      String instance, Topology topology, Supplier<List<TaskStatus>> tasks, Warnings warnings) {
     reportsAs = instance;
-    Reporter reporter = new Reporter(instance, AppVersion.hashOf(graph), scope.now().nowMs());
+    Reporter reporter =
+        new Reporter(instance, AppVersion.hashOf(topology.graph()), scope.now().nowMs());
     Runnable report =
         () -> {
           if (reporting.isComplete()) {
-            reporting =
-                access.send(List.of(records.report(reporter.report(tasks.get(), scope.now()))));
+            EncodedRecord record = records.report(reporter.report(tasks.get(), scope.now()));
+            boolean publishes = !topology.outputs().topics().isEmpty();
+            reporting = access.send(List.of(publishes ? TimeRecords.publishing(record) : record));
             scope.when(
                 reporting,
                 sent -> {},
@@ -124,10 +131,22 @@ final class StatusTopic {
         });
   }
 
-  /** Deletes the report. Call it when the scope has ended. */
-  Future<Void> close() {
-    return reportsAs == null
-        ? Future.succeededFuture()
-        : access.send(List.of(records.gone(reportsAs, scope.now().timestampMs())));
+  /** See {@link Completion}. */
+  void complete(Instant until, CompletableFuture<Void> stored) {
+    Future<Void> sent =
+        Future.succeededFuture()
+            .map(any -> Completion.record(name, until, scope.now().timestampMs()))
+            .compose(record -> access.send(List.of(record)));
+    sent.onComplete(stored::complete, stored::completeExceptionally);
+  }
+
+  /** Writes some last records, and deletes the report. Call it when the scope has ended. */
+  Future<Void> close(List<EncodedRecord> last) {
+    if (reportsAs == null) {
+      return Future.succeededFuture();
+    }
+    List<EncodedRecord> all = new ArrayList<>(last);
+    all.add(records.gone(reportsAs, scope.now().timestampMs()));
+    return access.send(all);
   }
 }

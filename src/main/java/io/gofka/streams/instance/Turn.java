@@ -5,6 +5,7 @@ import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.Question;
 import io.gofka.streams.task.Drops;
 import io.gofka.streams.task.Now;
+import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.SealedBatch;
 import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
@@ -29,8 +30,14 @@ record Turn(
 
   /**
    * @param drops {@link Task#drops} at the end of the batch
+   * @param times {@link Task#sealedTimes}
    */
-  record Sealed(SealedBatch batch, long bytes, Now at, Map<Integer, Drops> drops) {}
+  record Sealed(
+      SealedBatch batch,
+      long bytes,
+      Now at,
+      Map<Integer, Drops> drops,
+      Map<String, OutputTime> times) {}
 
   /**
    * @param answerable for each question; not while it has to wait for the sealed batch
@@ -64,7 +71,8 @@ record Turn(
     Optional<Sealed> sealed = Optional.empty();
     if (isToSeal && task.canSeal()) {
       long bytes = task.batchBytes();
-      sealed = Optional.of(new Sealed(task.seal(now), bytes, now, task.drops()));
+      sealed =
+          Optional.of(new Sealed(task.seal(now), bytes, now, task.drops(), task.sealedTimes()));
     }
     return new Outcome(
         answerable,

@@ -31,6 +31,11 @@ final class Warnings {
     }
   }
 
+  /** For a caller that warns only once. */
+  void warnNow(String text) {
+    LOG.warn("{}: {}", application, text);
+  }
+
   void inform(Object subject, String text) {
     if (isDue(subject)) {
       LOG.info("{}: {}", application, text);

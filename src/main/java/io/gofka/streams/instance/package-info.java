@@ -10,6 +10,9 @@
  * {@code Turn} on the {@code Workers} whenever there is something to do. {@code CommitCycle}
  * decides about transactions, and {@code Checkpoints} which local state can be used.
  *
+ * <p>{@code SharedTime} connects the application's time with that of the applications before and
+ * behind it.
+ *
  * <p>All that waits belongs to a {@code Scope}. To drop a task is to end its scope.
  */
 package io.gofka.streams.instance;

@@ -20,7 +20,8 @@ import java.util.List;
  *       the offset (8). A sender's stamp may follow in turn; a missing origin is then a 0;
  *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
  *       time (8), and whether it has followed the wall clock (1). The header {@code gofka.origins},
- *       which release 0.2.0 ignores, has an origin or a zero byte for each of these times.
+ *       which release 0.2.0 ignores, has an origin or a zero byte for each of these times. The
+ *       header {@code gofka.complete}, which release 0.3.0 ignores, has 8 bytes for each.
  * </ul>
  */
 public sealed interface Envelope {
@@ -60,6 +61,7 @@ public sealed interface Envelope {
   record Mark(int senders, List<SenderTime> times) implements Envelope {
     private static final int MAX_SENDERS = 1 << 20;
     private static final String ORIGINS = "gofka.origins";
+    private static final String COMPLETE = "gofka.complete";
 
     public byte[] encode() {
       ByteBuffer out =
@@ -74,9 +76,19 @@ public sealed interface Envelope {
     }
 
     public List<Header> headers() {
-      if (times.stream().allMatch(time -> time.raisedBy() == null)) {
-        return List.of();
+      List<Header> headers = new ArrayList<>(0);
+      if (times.stream().anyMatch(time -> time.raisedBy() != null)) {
+        headers.add(origins());
       }
+      if (times.stream().anyMatch(time -> time.completeMs() != Times.NONE)) {
+        ByteBuffer out = ByteBuffer.allocate(times.size() * Long.BYTES);
+        times.forEach(time -> out.putLong(time.completeMs()));
+        headers.add(new Header(COMPLETE, out.array()));
+      }
+      return headers;
+    }
+
+    private Header origins() {
       var origins = new Fields.Writer();
       for (SenderTime time : times) {
         if (time.raisedBy() == null) {
@@ -85,21 +97,31 @@ public sealed interface Envelope {
           origins.origin(time.raisedBy());
         }
       }
-      return List.of(new Header(ORIGINS, origins.done()));
+      return new Header(ORIGINS, origins.done());
+    }
+
+    private static ByteBuffer valueOf(String name, List<Header> headers) {
+      return ByteBuffer.wrap(
+          headers.stream()
+              .filter(header -> header.name().equals(name))
+              .findFirst()
+              .map(Header::value)
+              .orElse(new byte[0]));
     }
 
     private static Mark read(ByteBuffer in, List<Header> headers) {
-      ByteBuffer origins =
-          ByteBuffer.wrap(
-              headers.stream()
-                  .filter(header -> header.name().equals(ORIGINS))
-                  .findFirst()
-                  .map(Header::value)
-                  .orElse(new byte[0]));
+      ByteBuffer origins = valueOf(ORIGINS, headers);
+      ByteBuffer complete = valueOf(COMPLETE, headers);
       int senders = in.getInt();
       List<SenderTime> times = new ArrayList<>();
       while (in.hasRemaining()) {
-        times.add(new SenderTime(in.getInt(), in.getLong(), in.get() != 0, Fields.origin(origins)));
+        times.add(
+            new SenderTime(
+                in.getInt(),
+                in.getLong(),
+                in.get() != 0,
+                Fields.origin(origins),
+                complete.hasRemaining() ? complete.getLong() : Times.NONE));
       }
       if (senders < 1
           || senders > MAX_SENDERS
@@ -114,8 +136,13 @@ public sealed interface Envelope {
    * @param sender the partition of the sending task
    * @param byClock the time comes from the wall clock, and not from a record
    * @param raisedBy the input record that the time comes from; {@code null} if none is known
+   * @param completeMs see {@link OperatorContext#completeMs}
    */
-  record SenderTime(int sender, long timeMs, boolean byClock, Origin raisedBy) {
+  record SenderTime(int sender, long timeMs, boolean byClock, Origin raisedBy, long completeMs) {
+    public SenderTime(int sender, long timeMs, boolean byClock, Origin raisedBy) {
+      this(sender, timeMs, byClock, raisedBy, Times.NONE);
+    }
+
     public SenderTime(int sender, long timeMs, boolean byClock) {
       this(sender, timeMs, byClock, null);
     }

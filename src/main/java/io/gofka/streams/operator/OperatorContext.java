@@ -34,6 +34,12 @@ public interface OperatorContext {
   /** The time that this operator has reached, or {@link Times#NONE}. */
   long timeMs();
 
+  /**
+   * No record before this time comes any more, not even out of order, because the input has been
+   * declared complete. At most {@link #timeMs}; may be {@link Times#NONE}.
+   */
+  long completeMs();
+
   /** This task's partition of a state, by the name of its changelog. */
   BatchedState state(String changelog);
 

@@ -1,5 +1,7 @@
 package io.gofka.streams.status;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -16,6 +18,21 @@ record Fields(JsonObject json) {
 
   /** Low enough that no sum of counts overflows. */
   private static final long MAX_COUNT = 1L << 46;
+
+  /** The value of a record of {@code APP.streams}. */
+  static Fields parse(byte[] value) {
+    Fields fields;
+    try {
+      fields = new Fields(new JsonObject(Buffer.buffer(value)));
+    } catch (DecodeException | ClassCastException notJson) {
+      throw new IllegalArgumentException("it is not a JSON object of at most 1 MiB", notJson);
+    }
+    long format = fields.number("format");
+    if (format != StatusRecords.FORMAT) {
+      throw new IllegalArgumentException("it has format " + format + ", which needs a newer Gofka");
+    }
+    return fields;
+  }
 
   static <T> JsonArray array(Collection<T> all, Function<T, Object> each) {
     return new JsonArray(all.stream().map(each).toList());

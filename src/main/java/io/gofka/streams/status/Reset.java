@@ -200,8 +200,31 @@ public final class Reset implements Plan {
         .replaceWithVoid();
   }
 
+  /** Empty for an application without outputs. */
+  public Optional<String> warning() {
+    return planned.stream()
+        .flatMap(app -> app.versions().stream())
+        .map(AppVersion::graph)
+        .filter(Reset::hasOutput)
+        .findAny()
+        .map(
+            any ->
+                "applications that read its outputs get the results again, and count them twice or as late");
+  }
+
+  private static boolean hasOutput(Graph graph) {
+    return graph.vertices().stream()
+        .map(Graph.Vertex::writes)
+        .anyMatch(topic -> !topic.isEmpty() && !graph.internalTopics().contains(topic));
+  }
+
   @Override
   public String toString() {
+    return summary() + warning().map(text -> "; " + text).orElse("");
+  }
+
+  /** What it deletes. */
+  public String summary() {
     if (planned.isEmpty()) {
       return name + " has nothing to reset";
     }

@@ -3,9 +3,6 @@ package io.gofka.streams.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.streams.topology.InternalTopics;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -132,27 +129,12 @@ public final class StatusReader {
       values.forEach(
           (key, value) -> {
             try {
-              all.add(reader.apply(key.substring(prefix.length()), fields(value)));
+              all.add(reader.apply(key.substring(prefix.length()), Fields.parse(value)));
             } catch (IllegalArgumentException unreadable) {
               unread.add(key + ": " + unreadable.getMessage());
             }
           });
       return all;
-    }
-
-    private static Fields fields(byte[] value) {
-      Fields fields;
-      try {
-        fields = new Fields(new JsonObject(Buffer.buffer(value)));
-      } catch (DecodeException | ClassCastException notJson) {
-        throw new IllegalArgumentException("it is not a JSON object of at most 1 MiB", notJson);
-      }
-      long format = fields.number("format");
-      if (format != StatusRecords.FORMAT) {
-        throw new IllegalArgumentException(
-            "it has format " + format + ", which needs a newer Gofka");
-      }
-      return fields;
     }
   }
 }

@@ -49,7 +49,7 @@ public record StatusRecords(String application) {
     return record(INSTANCE + instance, null, timestampMs);
   }
 
-  private EncodedRecord record(String key, JsonObject value, long timestampMs) {
+  EncodedRecord record(String key, JsonObject value, long timestampMs) {
     return new EncodedRecord(
         InternalTopics.streams(application),
         key.getBytes(UTF_8),

@@ -7,6 +7,9 @@
  * io.gofka.streams.status.Application}. Any client may have written the topic: the reader bounds
  * sizes, counts and depth, and whoever shows a text of it must escape it.
  *
+ * <p>{@link io.gofka.streams.status.TimeRecords} and {@link io.gofka.streams.status.TimeReader} do
+ * the same for the records about time, which running instances follow.
+ *
  * <p>{@link io.gofka.streams.status.DropRecords} and {@link io.gofka.streams.status.DropReader} do
  * the same for {@code APP.dropcounts}, which has the counts of late and skipped records.
  *

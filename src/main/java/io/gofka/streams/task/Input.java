@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 
 /** One partition that a task reads: the records that wait, its offset, and its time. */
@@ -31,6 +32,7 @@ final class Input<K, V> {
   private final Stage stage;
   private final TaskContext task;
   private final boolean needsTime;
+  private final boolean keepsTime;
   private final boolean isOrderedForJoin;
   private final int knownSenders;
   private final Deque<StoredRecord> waiting = new ArrayDeque<>();
@@ -48,9 +50,18 @@ final class Input<K, V> {
 
   private long seenAtMs;
 
+  /** By its records and clocks alone. This time is committed. */
   private long timeMs;
+
   private boolean byClock;
   private final Silence silence;
+  private final PartitionBounds bounds;
+  private boolean knowsBounds;
+
+  /** The time within the bounds, which the operators get. */
+  private long boundedMs;
+
+  private long completeMs = Times.NONE;
 
   /**
    * The offset of the record that has raised the time; negative until that happens in this task.
@@ -78,6 +89,7 @@ final class Input<K, V> {
     this.stage = stage;
     this.task = task;
     this.needsTime = task.layout().topology().needsTime(stage.node);
+    this.keepsTime = task.setup.keepsTime(stage.node);
     this.isOrderedForJoin = task.layout().topology().joins().isAwaitedByAny(stage.node);
     this.knownSenders = source.isInternal() ? task.layout().senders(source) : 0;
     this.offset = start.offset();
@@ -85,8 +97,32 @@ final class Input<K, V> {
     this.timeMs = start.timeMs();
     this.byClock = start.byClock();
     this.silence = new Silence(partition, start, task);
+    this.bounds = new PartitionBounds(partition, task.layout().topology().time());
+    this.boundedMs = timeMs;
     stage.source = this;
-    stage.onSourceTime(timeMs, byClock);
+    stage.onSourceTime(timeMs, byClock, completeMs);
+  }
+
+  void onBounds(InputBounds known) {
+    if (source.isInternal() || !keepsTime) {
+      return;
+    }
+    bounds.onBounds(followsWriters() ? known : new InputBounds(Map.of(), known.check()));
+    if (!knowsBounds) {
+      knowsBounds = true;
+      boundedMs = Times.NONE; // The committed time may be ahead of the writers.
+      stage.onSourceTime(boundedMs, false, completeMs);
+    }
+    passTimeOn();
+  }
+
+  /** The time of a writer says nothing about timestamps that come from the values. */
+  private boolean followsWriters() {
+    return keepsTime && !source.isInternal() && source.timestamp().isEmpty();
+  }
+
+  void tellHeaders() {
+    bounds.tell(task.effects);
   }
 
   /**
@@ -105,11 +141,13 @@ final class Input<K, V> {
       offset = fetchedOffset;
     }
     boolean isAtEnd = waiting.isEmpty() && fetchedOffset >= answer.highWatermark();
-    if (isAtEnd && needsTime && !source.isInternal()) {
-      raiseTime(silence.onAtEnd(answer.asked(), mayIdle || timeMs != Times.NONE), true);
+    if (isAtEnd && keepsTime && !source.isInternal()) {
+      boolean hasRecords = needsTime ? mayIdle : task.lastRecordMs != Times.FOREVER_MS;
+      raiseTime(silence.onAtEnd(answer.asked(), hasRecords || timeMs != Times.NONE), true);
     } else {
       silence.onRecords();
     }
+    passTimeOn();
   }
 
   void onFetchFailed() {
@@ -119,10 +157,13 @@ final class Input<K, V> {
 
   /** Whether the time of a quiet partition has gone on far enough to be committed. */
   boolean hasClockMoved(InputOffset sealed) {
-    return !source.isInternal() && silence.isCommitDue(sealed, offset());
+    return !source.isInternal() && silence.isCommitDue(sealed, offset(), needsTime);
   }
 
   Optional<TimeWait> timeWait() {
+    if (boundedMs < timeMs) {
+      return waiting.isEmpty() ? bounds.explain(timeMs) : Optional.empty();
+    }
     return slowestSender >= 0 && (byClock || timeMs == Times.NONE)
         ? Optional.of(TimeWait.forSender(partition, slowestSender))
         : silence.explain(timeMs);
@@ -133,13 +174,19 @@ final class Input<K, V> {
     if (slowestSender >= 0) {
       return senders[slowestSender].raisedBy();
     }
-    return raisedAtOffset < 0
+    return raisedAtOffset < 0 || boundedMs != timeMs
         ? null
         : new Origin(partition.topic(), partition.partition(), raisedAtOffset);
   }
 
   /** Names that record, or else where it is. */
   String timeOrigin() {
+    if (boundedMs != Times.NONE && boundedMs == completeMs) {
+      return "gofka streams complete or completeUntil(…), which no grace delays";
+    }
+    if (boundedMs < timeMs) {
+      return "an application that writes " + partition.topic();
+    }
     Origin known = raisedBy();
     if (known != null) {
       return "the record of %s-%s at offset %s"
@@ -161,7 +208,24 @@ final class Input<K, V> {
     }
     timeMs = toMs;
     byClock = fromClock;
-    stage.onSourceTime(timeMs, byClock);
+    return true;
+  }
+
+  /** Returns whether the operators get a later time. */
+  private boolean passTimeOn() {
+    bounds.onPosition(position());
+    return passTimeOn(bounds.completeMs());
+  }
+
+  private boolean passTimeOn(long completeUntilMs) {
+    boolean isIdle = byClock && task.setup.idleAfterMs().isPresent();
+    long toMs = Math.max(isIdle ? timeMs : bounds.cap(timeMs), completeUntilMs);
+    if (toMs <= boundedMs && completeUntilMs <= completeMs) {
+      return false;
+    }
+    boundedMs = Math.max(boundedMs, toMs);
+    completeMs = Math.max(completeMs, completeUntilMs);
+    stage.onSourceTime(boundedMs, byClock && boundedMs == timeMs, completeMs);
     return true;
   }
 
@@ -241,7 +305,7 @@ final class Input<K, V> {
   }
 
   long shownTimeMs() {
-    return source.isInternal() && !needsTime ? highestTimestampMs : timeMs;
+    return source.isInternal() && !needsTime ? highestTimestampMs : boundedMs;
   }
 
   long waitingBytes() {
@@ -262,7 +326,8 @@ final class Input<K, V> {
           senders, Math.min(before, count), count, new Envelope.SenderTime(0, timeMs, byClock));
     }
     for (Envelope.SenderTime time : mark.times()) {
-      if (time.timeMs() > senders[time.sender()].timeMs()) {
+      Envelope.SenderTime known = senders[time.sender()];
+      if (time.timeMs() > known.timeMs() || time.completeMs() > known.completeMs()) {
         senders[time.sender()] = time;
       }
     }
@@ -271,6 +336,8 @@ final class Input<K, V> {
             Arrays.asList(senders), Comparator.comparingLong(Envelope.SenderTime::timeMs));
     slowestSender = Arrays.asList(senders).indexOf(least);
     raiseTime(least.timeMs(), least.byClock());
+    passTimeOn(
+        Arrays.stream(senders).mapToLong(Envelope.SenderTime::completeMs).min().orElseThrow());
   }
 
   /**
@@ -286,8 +353,13 @@ final class Input<K, V> {
     private Throwable unreadable;
     private boolean hasRun;
 
-    Head(StoredRecord record, Runnable onDone) {
-      this.record = record;
+    /** {@code null} without one, and once it has counted. */
+    private TimeHeader header;
+
+    Head(StoredRecord fetched, Runnable onDone) {
+      boolean hasHeader = TimeHeader.isOn(fetched);
+      this.header = hasHeader && followsWriters() ? TimeHeader.of(fetched) : null;
+      this.record = hasHeader ? TimeHeader.removeFrom(fetched) : fetched;
       this.onDone = onDone;
       if (record.offset() >= seenEndOffset) {
         seenEndOffset = knownEndOffset();
@@ -393,24 +465,33 @@ final class Input<K, V> {
 
     /** Time rises before the record is passed on. Returns whether something may be due by that. */
     boolean raisesTime() {
+      if (source.isInternal()) {
+        return false;
+      }
+      if (header != null) {
+        bounds.onHeader(header, record.offset());
+        header = null;
+      }
       // A time that counts nowhere is committed, too, and a later version with windows begins
       // there.
-      if (source.isInternal() || (!needsTime && isTooFarAhead(timestampMs))) {
-        return false;
+      if ((needsTime || !isTooFarAhead(timestampMs))
+          && raiseTime(timestampMs, false)
+          && needsTime) {
+        onRaised();
       }
-      if (!raiseTime(timestampMs, false) || !needsTime) {
-        return false;
-      }
+      return passTimeOn() && needsTime;
+    }
+
+    private void onRaised() {
       raisedAtOffset = record.offset();
       if (timestampMs > task.now().timestampMs() + NOTICED_AHEAD_MS) {
         task.warn(
             TaskEffect.Subject.AHEAD,
             null,
             () ->
-                "The timestamp %s of %s is ahead of the wall clock, and can make the records behind it late. To refuse such records, lower app.maxTimeAhead(…)"
-                    .formatted(Instant.ofEpochMilli(timestampMs), timeOrigin()));
+                "The timestamp %s of the record of %s at offset %s is ahead of the wall clock, and can make the records behind it late. To refuse such records, lower app.maxTimeAhead(…)"
+                    .formatted(Instant.ofEpochMilli(timestampMs), partition, record.offset()));
       }
-      return true;
     }
 
     @Override
@@ -452,6 +533,7 @@ final class Input<K, V> {
         onMark(mark);
       } else {
         processed++;
+        passTimeOn();
       }
     }
 

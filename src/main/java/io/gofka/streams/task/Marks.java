@@ -12,10 +12,12 @@ import java.util.Optional;
 /**
  * Decides which partitions of a repartition topic learn the time of one task with its next batch. A
  * time that only follows a clock is sent promptly when it can make a result due, and seldom
- * otherwise.
+ * otherwise. A time that only the readers of an output need goes to all partitions at once, and
+ * less often.
  */
 final class Marks {
   private static final long TO_ALL_MS = 1_000;
+  private static final long UNTIMED_TO_ALL_MS = 5_000;
 
   /** A reader that has been opened again knows only the least time of all senders. */
   static final long REPEAT_MS = 30_000;
@@ -27,12 +29,14 @@ final class Marks {
   private final String topic;
   private final int sender;
   private final int senders;
+  private final boolean isTimed;
   private final long toAllMs;
   private final long[] sentMs;
   private final BitSet written = new BitSet();
   private long sentToAllMs = Times.NONE;
   private long sentToAllAtMs;
   private boolean sentByClock;
+  private long sentCompleteMs = Times.NONE;
 
   Marks(Node writer, TaskContext task) {
     this.task = task;
@@ -40,21 +44,24 @@ final class Marks {
     this.topic = writer.writesTo().orElseThrow();
     this.sender = task.id.partition();
     this.senders = task.layout().tasksWith(writer);
-    this.toAllMs = task.setup.hasPauses() ? TO_ALL_MS : 0;
+    this.isTimed = task.layout().topology().needsTime(writer);
+    this.toAllMs = !task.setup.hasPauses() ? 0 : isTimed ? TO_ALL_MS : UNTIMED_TO_ALL_MS;
     this.sentMs = new long[task.layout().partitions(topic)];
     Arrays.fill(sentMs, Times.NONE);
   }
 
   void onWritten(int partition) {
-    written.set(partition);
+    written.set(partition, isTimed);
   }
 
   /** When this time is to be sent to all partitions; {@link Long#MAX_VALUE} for never. */
-  long dueAtMs(long timeMs, boolean byClock) {
+  long dueAtMs(long timeMs, boolean byClock, long completeMs) {
     if (timeMs == Times.NONE) {
       return Long.MAX_VALUE;
     }
-    return sentToAllMs == Times.NONE ? Long.MIN_VALUE : sentToAllAtMs + pauseMs(timeMs, byClock);
+    return sentToAllMs == Times.NONE || completeMs > sentCompleteMs
+        ? Long.MIN_VALUE
+        : sentToAllAtMs + pauseMs(timeMs, byClock);
   }
 
   private long pauseMs(long timeMs, boolean byClock) {
@@ -69,12 +76,15 @@ final class Marks {
           : Math.max(REPEAT_MS, Math.min(allClosedForMs, LONGEST_PAUSE_MS));
     }
     boolean passesDeadline =
-        Math.floorDiv(timeMs, deadlines.stepMs()) > Math.floorDiv(sentToAllMs, deadlines.stepMs());
+        isTimed
+            && Math.floorDiv(timeMs, deadlines.stepMs())
+                > Math.floorDiv(sentToAllMs, deadlines.stepMs());
     return passesDeadline ? toAllMs : REPEAT_MS;
   }
 
-  Optional<SealedBatch.Mark> seal(long timeMs, boolean byClock, Origin raisedBy, long nowMs) {
-    boolean toAll = nowMs >= dueAtMs(timeMs, byClock);
+  Optional<SealedBatch.Mark> seal(
+      long timeMs, boolean byClock, long completeMs, Origin raisedBy, long nowMs) {
+    boolean toAll = nowMs >= dueAtMs(timeMs, byClock, completeMs);
     BitSet partitions = new BitSet();
     for (int partition = 0; partition < sentMs.length; partition++) {
       if (toAll || (written.get(partition) && timeMs > sentMs[partition])) {
@@ -87,6 +97,7 @@ final class Marks {
       sentToAllMs = timeMs;
       sentToAllAtMs = nowMs;
       sentByClock = byClock;
+      sentCompleteMs = completeMs;
     }
     return partitions.isEmpty()
         ? Optional.empty()
@@ -95,6 +106,7 @@ final class Marks {
                 topic,
                 partitions,
                 senders,
-                new Envelope.SenderTime(sender, timeMs, byClock, byClock ? null : raisedBy)));
+                new Envelope.SenderTime(
+                    sender, timeMs, byClock, byClock ? null : raisedBy, completeMs)));
   }
 }

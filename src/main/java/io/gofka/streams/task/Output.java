@@ -128,7 +128,7 @@ final class Output {
     return fits(traced) ? traced : record;
   }
 
-  private static int sizeOf(EncodedRecord record) {
+  static int sizeOf(EncodedRecord record) {
     int size = length(record.key()) + length(record.value());
     for (Header header : record.headers()) {
       size +=

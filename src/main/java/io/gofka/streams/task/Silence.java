@@ -18,6 +18,9 @@ final class Silence {
   /** The next owner of the task continues from the committed time. */
   private static final long COMMIT_EVERY_MS = 30_000;
 
+  /** Where only the readers of an output need the time, and there may be none. */
+  private static final long COMMIT_UNTIMED_EVERY_MS = 600_000;
+
   private final TopicPartition partition;
   private final TaskContext task;
   private final boolean followsWallClock;
@@ -80,10 +83,13 @@ final class Silence {
   }
 
   /** Whether the time alone is worth a commit. */
-  boolean isCommitDue(InputOffset sealed, InputOffset current) {
-    return !followsWallClock
-        && current.byClock()
-        && (!sealed.byClock() || current.timeMs() - sealed.timeMs() >= COMMIT_EVERY_MS);
+  boolean isCommitDue(InputOffset sealed, InputOffset current, boolean needsTime) {
+    if (followsWallClock || !current.byClock()) {
+      return false;
+    }
+    return needsTime
+        ? !sealed.byClock() || current.timeMs() - sealed.timeMs() >= COMMIT_EVERY_MS
+        : current.timeMs() - COMMIT_UNTIMED_EVERY_MS >= sealed.timeMs();
   }
 
   Optional<TimeWait> explain(long timeMs) {

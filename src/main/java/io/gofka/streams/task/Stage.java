@@ -77,6 +77,7 @@ final class Stage implements OperatorContext {
 
   private long timeMs = Times.NONE;
   private long passedOnMs = Times.NONE;
+  private long completeMs = Times.NONE;
 
   /** Of a source: the wall clock when its time last rose. Marks may be half a minute apart. */
   private long risenAtMs;
@@ -102,7 +103,7 @@ final class Stage implements OperatorContext {
         task.layout()
             .topology()
             .repartitionReader(node)
-            .filter(task.layout().topology()::needsTime)
+            .filter(task.setup::keepsTime)
             .map(reader -> new Marks(node, task))
             .orElse(null);
     this.timedState =
@@ -118,7 +119,7 @@ final class Stage implements OperatorContext {
   }
 
   boolean isMarkDue(long nowMs) {
-    return marks != null && nowMs >= marks.dueAtMs(timeMs, byClock);
+    return marks != null && nowMs >= marks.dueAtMs(timeMs, byClock, completeMs);
   }
 
   void connect(int output, Stage to, int port) {
@@ -232,8 +233,9 @@ final class Stage implements OperatorContext {
     operator.dropResults((Element<Object, ?>) change);
   }
 
-  void onSourceTime(long ofInputMs, boolean fromClock) {
+  void onSourceTime(long ofInputMs, boolean fromClock, long completeUntilMs) {
     timeMs = ofInputMs;
+    completeMs = completeUntilMs;
     risenAtMs = task.now().timestampMs();
     byClock = fromClock;
   }
@@ -244,7 +246,9 @@ final class Stage implements OperatorContext {
    */
   Step advance() {
     long targetMs = inputs.isEmpty() ? timeMs : Long.MAX_VALUE;
+    long completeUntilMs = inputs.isEmpty() ? completeMs : Long.MAX_VALUE;
     for (Stage input : inputs) {
+      completeUntilMs = Math.min(completeUntilMs, Math.min(input.completeMs, input.passedOnMs));
       if (input.passedOnMs < targetMs) {
         targetMs = input.passedOnMs;
         byClock = input.byClock;
@@ -256,9 +260,24 @@ final class Stage implements OperatorContext {
     targetMs = Math.max(targetMs, timeMs);
     Due due = firstDue(targetMs);
     timeMs = Math.max(timeMs, due == null ? targetMs : due.lastMs);
+    if (completeUntilMs > completeMs && !holdsRecords()) {
+      completeMs = Math.min(completeUntilMs, timeMs);
+    }
     passedOnMs = calls == null ? operator.timePassedOn(timeMs) : calls.timePassedOn(timeMs);
     boolean waits = due != null && expiryLane != null && expiryLane.mustKeep(due.lastMs, targetMs);
     return waits ? null : due;
+  }
+
+  /** Such records may be out of order, and so earlier than the time that they hold back. */
+  private boolean holdsRecords() {
+    return (calls != null && !calls.isEmpty())
+        || delayed.stream().anyMatch(lane -> lane.timeLimitMs() != Long.MAX_VALUE)
+        || paged().flatMap(Operator.Paged::nextPage).isPresent();
+  }
+
+  @Override
+  public long completeMs() {
+    return completeMs;
   }
 
   /** Whether it is a {@code mapAsync} that takes no more records. */
@@ -316,7 +335,8 @@ final class Stage implements OperatorContext {
     }
     return marks == null
         ? Optional.empty()
-        : marks.seal(timeMs, byClock, slowestSource().source.raisedBy(), task.now().nowMs());
+        : marks.seal(
+            timeMs, byClock, completeMs, slowestSource().source.raisedBy(), task.now().nowMs());
   }
 
   TaskStatus.Counts counts() {

@@ -66,6 +66,7 @@ public final class Task {
   private final Map<TopicPartition, Input<?, ?>> inputs = new LinkedHashMap<>();
   private final List<Input<?, ?>> allInputs;
   private final TimeWaits waits;
+  private final OutputProgress progress;
   private boolean mayIdle;
 
   /**
@@ -125,7 +126,8 @@ public final class Task {
             stages,
             stage -> !isBlocked(stage) && !mustDrain() && unfinished.next() == null);
     this.allInputs = List.copyOf(inputs.values());
-    this.waits = new TimeWaits(allInputs, timed, setup.hasPauses());
+    this.waits = new TimeWaits(allInputs, timed, setup);
+    this.progress = new OutputProgress(task, stages);
   }
 
   public TaskId id() {
@@ -151,7 +153,9 @@ public final class Task {
     joins.onBacklog(backlog);
   }
 
-  /** No task has committed a record of the {@link Topology#timedInputs} with a later timestamp. */
+  /**
+   * No task has committed a record of the {@link Topology#inputsWithTime} with a later timestamp.
+   */
   public void onLastRecord(long timestampMs) {
     task.lastRecordMs = timestampMs;
   }
@@ -190,6 +194,11 @@ public final class Task {
    */
   public void onApplicationHasRecords() {
     mayIdle = true;
+  }
+
+  /** The first call must come before all other events. */
+  public void onBounds(InputBounds bounds) {
+    allInputs.forEach(input -> input.onBounds(bounds));
   }
 
   /** Quiet partitions take their time from it with the next answer to a fetch. */
@@ -339,6 +348,10 @@ public final class Task {
 
   public List<TaskEffect> takeEffects() {
     joins.askForBacklog();
+    allInputs.forEach(Input::tellHeaders);
+    if (progress.hasOutputs() && sealedEntries == null && !hasUncommittedWork()) {
+      progress.onIdle();
+    }
     List<TaskEffect> effects = List.copyOf(task.effects);
     task.effects.clear();
     return effects;
@@ -365,11 +378,16 @@ public final class Task {
 
   /** Whether the open batch is worth a commit. That can change by time alone, for marks. */
   public boolean hasSomething(long nowMs) {
+    return hasUncommittedWork()
+        || joins.isStampDue(nowMs)
+        || timed.stream().anyMatch(stage -> stage.isMarkDue(nowMs))
+        || progress.isMarkDue(nowMs);
+  }
+
+  private boolean hasUncommittedWork() {
     return batchBytes() > 0
         || task.states.values().stream().anyMatch(BatchedState::isChanged)
-        || inputs.keySet().stream().anyMatch(this::hasMoved)
-        || joins.isStampDue(nowMs)
-        || timed.stream().anyMatch(stage -> stage.isMarkDue(nowMs));
+        || inputs.keySet().stream().anyMatch(this::hasMoved);
   }
 
   private boolean hasMoved(TopicPartition input) {
@@ -399,6 +417,8 @@ public final class Task {
     }
     task.setNow(now);
     timed.forEach(Stage::advance);
+    progress.advance();
+    progress.onSealed();
     List<SealedBatch.Mark> marks =
         stages.stream().flatMap(stage -> stage.beforeSeal().stream()).toList();
     unfinished.beforeSeal();
@@ -415,6 +435,11 @@ public final class Task {
             offsets.put(partition, input.offset().withWaiting(joins.waitingAt(partition))));
     sealedOffsets = Collections.unmodifiableMap(offsets);
     return new SealedBatch(task.id, records, marks, sealedOffsets);
+  }
+
+  /** By output: the times that count once the sealed batch is committed. */
+  public Map<String, OutputTime> sealedTimes() {
+    return progress.sealed();
   }
 
   private void sealState(
@@ -459,6 +484,7 @@ public final class Task {
     task.states.values().forEach(BatchedState::onStored);
     sealedEntries = null;
     committedOffsets = sealedOffsets;
+    progress.onCommitted();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.streams.topology.Node;
 import io.smallrye.mutiny.Uni;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the owner of a task has to do for it. */
@@ -34,6 +35,20 @@ public sealed interface TaskEffect {
    * @param isUrgent a record waits for it
    */
   record BacklogNeeded(boolean isUrgent) implements TaskEffect {}
+
+  /**
+   * An input has a header of an application that writes it. The owner notes a new writer before the
+   * task seals its next batch, and adds it to the next {@link InputBounds}.
+   */
+  record HeaderRead(String topic, TimeHeader header) implements TaskEffect {}
+
+  /**
+   * All results before these times are committed.
+   *
+   * @param times by output
+   * @param isByCommit false if the times have risen without a transaction
+   */
+  record TimeReached(Map<String, OutputTime> times, boolean isByCommit) implements TaskEffect {}
 
   /**
    * The policy is {@code stop()}. The task does no more steps; what it has done can be committed.

@@ -4,6 +4,7 @@ import io.gofka.client.observe.Tracer;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.streams.state.Store;
 import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Topology;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,6 +26,12 @@ public record TaskSetup(
     boolean hasPauses,
     Tracer tracer) {
   private static final long DRIVER_IDLE_AFTER_MS = 10_000;
+
+  /** Whether a window, a timer or the reader of an output needs the time of a node. */
+  boolean keepsTime(Node node) {
+    return layout.topology().needsTime(node)
+        || (hasPauses && layout.topology().outputs().follow(node));
+  }
 
   /**
    * Empty where quiet partitions follow {@link TopicClocks}, which the test driver doesn't have.

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.Node;
 import java.time.Instant;
 
@@ -11,6 +12,7 @@ public record TimeWait(Reason reason, String text) {
     PRODUCER,
     CLOCK,
     SENDER,
+    WRITER,
     /** Time follows a clock, so it is known when the next window or timer is due. */
     DEADLINE,
     PAUSE
@@ -48,6 +50,26 @@ public record TimeWait(Reason reason, String text) {
         "%s has the time of its slowest sender, the task of partition %s".formatted(input, sender));
   }
 
+  static TimeWait forWriter(TopicPartition input, InputBounds.Writer writer, long timeMs) {
+    return new TimeWait(
+        Reason.WRITER,
+        "%s waits for the application %s, which writes that topic and %s. %s"
+            .formatted(
+                input,
+                writer.application(),
+                timeMs == Times.NONE ? "has no time yet" : "has reached " + toSecond(timeMs),
+                writer.outlook()));
+  }
+
+  TimeWait withRemedy(String application) {
+    return reason == Reason.FIRST_RECORD
+        ? this
+        : new TimeWait(
+            reason,
+            "%s. If the input is complete: gofka streams complete %s --until TIME, or completeUntil(…)"
+                .formatted(text, application));
+  }
+
   TimeWait withDeadline(Node node, long timestampMs) {
     return new TimeWait(
         Reason.DEADLINE,
@@ -55,7 +77,7 @@ public record TimeWait(Reason reason, String text) {
             .formatted(text, node, toSecond(timestampMs)));
   }
 
-  private static Instant toSecond(long timestampMs) {
+  public static Instant toSecond(long timestampMs) {
     return Instant.ofEpochSecond(timestampMs / 1_000);
   }
 }

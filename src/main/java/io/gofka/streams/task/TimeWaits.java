@@ -10,12 +10,14 @@ final class TimeWaits {
 
   private final List<Input<?, ?>> inputs;
   private final List<Stage> timed;
+  private final TaskSetup setup;
   private final long keepMs;
   private Optional<TimeWait> found = Optional.empty();
   private long keptUntilMs = Long.MIN_VALUE;
 
-  TimeWaits(List<Input<?, ?>> inputs, List<Stage> timed, boolean hasPauses) {
-    this.keepMs = hasPauses ? KEEP_MS : 0;
+  TimeWaits(List<Input<?, ?>> inputs, List<Stage> timed, TaskSetup setup) {
+    this.setup = setup;
+    this.keepMs = setup.hasPauses() ? KEEP_MS : 0;
     this.inputs = inputs.stream().filter(Input::needsTime).toList();
     this.timed = timed;
   }
@@ -27,9 +29,15 @@ final class TimeWaits {
           inputs.stream()
               .min(Comparator.comparingLong(Input::shownTimeMs))
               .flatMap(Input::timeWait)
-              .map(this::withDeadline);
+              .map(wait -> wait.reason() == TimeWait.Reason.WRITER ? wait : withDeadline(wait))
+              .map(this::withRemedy);
     }
     return found;
+  }
+
+  /** The test driver has only its clock. */
+  private TimeWait withRemedy(TimeWait wait) {
+    return setup.hasPauses() ? wait.withRemedy(setup.layout().topology().name()) : wait;
   }
 
   private TimeWait withDeadline(TimeWait wait) {

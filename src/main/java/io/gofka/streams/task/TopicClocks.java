@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Works out the time for the quiet partitions of each input topic, from the offsets that all
@@ -18,10 +20,12 @@ import java.util.Map;
  *       doesn't overtake them. They pass the highest timestamp only when the whole topic is quiet.
  *   <li>A wholly quiet topic trails the foremost topic by at most {@link #MAX_TRAIL_MS}.
  * </ol>
+ *
+ * <p>A topic that leads only to outputs never moves the time of a topic that leads to a window.
  */
 public final class TopicClocks {
   /** A producer's default {@code delivery.timeout.ms}, and half a minute more. */
-  static final long QUIET_MS = 150_000;
+  public static final long QUIET_MS = 150_000;
 
   /** A longer gap between two answers is an outage, and counts only this much. */
   static final long MAX_GAP_MS = 5_000;
@@ -46,6 +50,7 @@ public final class TopicClocks {
   /** The delayed clock shows {@code timeMs} when {@link #uptimeMs} is {@code fromMs}. */
   private record Setting(long timeMs, long fromMs) {}
 
+  private final Set<String> untimed;
   private final Map<String, TopicClock> clocks = new HashMap<>();
   private final Map<TopicPartition, Long> offsets = new HashMap<>();
 
@@ -53,6 +58,13 @@ public final class TopicClocks {
   private long uptimeMs;
 
   private long answeredAtMs;
+
+  /**
+   * @param untimed the topics that lead only to outputs
+   */
+  public TopicClocks(Set<String> untimed) {
+    this.untimed = untimed;
+  }
 
   /**
    * To be called about once a second.
@@ -93,17 +105,25 @@ public final class TopicClocks {
   }
 
   private Snapshot snapshot(Now now) {
-    long foremostMs =
-        clocks.values().stream().mapToLong(TopicClock::timeMs).max().orElse(Times.NONE);
-    long leastMs = Times.minus(Math.min(foremostMs, now.timestampMs() - QUIET_MS), MAX_TRAIL_MS);
+    long leastOfTimedMs = leastMs(timedClocks(), now);
+    long leastOfAllMs = leastMs(clocks.values().stream(), now);
     Map<String, Long> timesMs = new HashMap<>();
     clocks.forEach(
-        (topic, clock) ->
-            timesMs.put(
-                topic, clock.isQuiet() ? Math.max(clock.timeMs(), leastMs) : clock.timeMs()));
-    long startsInMs =
-        clocks.values().stream().mapToLong(TopicClock::startsInMs).min().orElse(QUIET_MS);
+        (topic, clock) -> {
+          long leastMs = untimed.contains(topic) ? leastOfAllMs : leastOfTimedMs;
+          timesMs.put(topic, clock.isQuiet() ? Math.max(clock.timeMs(), leastMs) : clock.timeMs());
+        });
+    long startsInMs = timedClocks().mapToLong(TopicClock::startsInMs).min().orElse(QUIET_MS);
     return new Snapshot(Map.copyOf(timesMs), startsInMs, now.nowMs());
+  }
+
+  private Stream<TopicClock> timedClocks() {
+    return clocks.keySet().stream().filter(topic -> !untimed.contains(topic)).map(clocks::get);
+  }
+
+  private static long leastMs(Stream<TopicClock> leaders, Now now) {
+    long foremostMs = leaders.mapToLong(TopicClock::timeMs).max().orElse(Times.NONE);
+    return Times.minus(Math.min(foremostMs, now.timestampMs() - QUIET_MS), MAX_TRAIL_MS);
   }
 
   private final class TopicClock {

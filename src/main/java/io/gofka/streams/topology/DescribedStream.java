@@ -289,7 +289,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
                   @Override
                   public long timePassedOn(long timeMs) {
-                    return Times.minus(timeMs, graceMs);
+                    return Math.max(Times.minus(timeMs, graceMs), context.completeMs());
                   }
                 });
     node.deadlines = new Deadlines(graceMs, graceMs, false);

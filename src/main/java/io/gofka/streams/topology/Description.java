@@ -64,15 +64,19 @@ public final class Description implements Streams {
    * @param instances makes what {@link #on} returns
    */
   public Description(String name, BiFunction<Description, Gofka, InstanceBuilder> instances) {
+    this.name = checkedApplication(name);
+    this.instances = instances;
+    TopicNames.check(InternalTopics.queries(name));
+  }
+
+  private static String checkedApplication(String name) {
     if (!InternalTopics.APPLICATION.matcher(Objects.requireNonNull(name, "name")).matches()) {
       throw new IllegalArgumentException(
           "'"
               + name
               + "' can't name an application: it takes letters, digits, dashes and underscores, with single dots between them");
     }
-    this.name = name;
-    this.instances = instances;
-    TopicNames.check(InternalTopics.queries(name));
+    return name;
   }
 
   /** With {@code java Program.java}, not even the thread has the class loader of the program. */
@@ -199,6 +203,27 @@ public final class Description implements Streams {
   public Streams maxTimeAhead(Duration duration) {
     requireOpen();
     time = time.withMaxAhead(Times.of(duration, 0, "maxTimeAhead"));
+    return this;
+  }
+
+  @Override
+  public Streams waitForWriters(Duration duration) {
+    requireOpen();
+    time = time.withWriterWait(Times.of(duration, 0, "waitForWriters"));
+    return this;
+  }
+
+  @Override
+  public Streams ignoreWriter(String application) {
+    requireOpen();
+    time = time.ignoring(checkedApplication(application));
+    return this;
+  }
+
+  @Override
+  public Streams withoutTimeHeader() {
+    requireOpen();
+    time = time.withoutHeader();
     return this;
   }
 

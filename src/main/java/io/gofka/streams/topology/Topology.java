@@ -2,6 +2,7 @@ package io.gofka.streams.topology;
 
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.common.http.Variables;
 import io.gofka.streams.state.StateFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,8 @@ public final class Topology {
   private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
   private final Map<String, Node> writers = new HashMap<>();
   private final Map<Source<?, ?>, List<Source<?, ?>>> copartitioned = new HashMap<>();
-  private final Set<Node> needingTime = new HashSet<>();
+  private final Set<Node> needingTime;
+  private final TimedOutputs outputs;
   private final JoinPlan joins;
   private final Placement placement;
   private final Graces graces;
@@ -70,7 +72,8 @@ public final class Topology {
     this.subtopologies = connected.all().stream().map(Subtopology::new).toList();
     nodes.forEach(node -> node.writesTo().ifPresent(topic -> writers.put(topic, node)));
     findCopartitioned();
-    findNodesThatNeedTime();
+    this.needingTime = nodesUpTo(node -> node.isTimed);
+    this.outputs = new TimedOutputs(this);
     this.graces = new Graces(this);
     this.placement = new Placement(this, names);
     this.joins = new JoinPlan(this);
@@ -107,18 +110,21 @@ public final class Topology {
     groups.all().forEach(group -> group.forEach(source -> copartitioned.put(source, group)));
   }
 
-  private void findNodesThatNeedTime() {
+  /** Some nodes, and all whose time reaches them. */
+  Set<Node> nodesUpTo(Predicate<Node> isLast) {
+    Set<Node> found = new HashSet<>();
     for (int i = nodes.size() - 1; i >= 0; i--) {
       Node node = nodes.get(i);
-      if (node.isTimed || repartitionReader(node).filter(needingTime::contains).isPresent()) {
-        needingTime.add(node);
+      if (isLast.test(node) || repartitionReader(node).filter(found::contains).isPresent()) {
+        found.add(node);
       }
-      if (needingTime.contains(node)) {
+      if (found.contains(node)) {
         node.inputs().stream()
             .filter(input -> !input.isLookup())
-            .forEach(input -> needingTime.add(input.node()));
+            .forEach(input -> found.add(input.node()));
       }
     }
+    return found;
   }
 
   /** Of the application, and of its group. */
@@ -153,6 +159,19 @@ public final class Topology {
 
   public TimeSettings time() {
     return time;
+  }
+
+  /** See {@link TimeSettings#withDefaultsOf}. */
+  public Topology withDefaultsOf(Variables variables) {
+    TimeSettings changed = time.withDefaultsOf(variables);
+    return changed.equals(time)
+        ? this
+        : new Topology(
+            name, nodes, names, globalTables, wantedPartitions, policy, requiresKeys, changed);
+  }
+
+  public TimedOutputs outputs() {
+    return outputs;
   }
 
   /** The user's topics that must exist: inputs, global tables, outputs, dead letters. */
@@ -193,10 +212,19 @@ public final class Topology {
    * follows the wall clock.
    */
   public List<String> timedInputs() {
+    return userInputs(this::needsTime);
+  }
+
+  /** The {@link #timedInputs}, and those whose time only the readers of an output need. */
+  public List<String> inputsWithTime() {
+    return userInputs(reader -> needsTime(reader) || outputs.follow(reader));
+  }
+
+  private List<String> userInputs(Predicate<Node> test) {
     return sources().stream()
         .filter(source -> !source.isInternal())
         .map(Source::topicName)
-        .filter(topic -> needsTime(readers.get(topic)))
+        .filter(topic -> test.test(readers.get(topic)))
         .toList();
   }
 

@@ -87,6 +87,10 @@ public final class Deployment {
     return SimulatedCluster.timestampMs(world.nowMicros());
   }
 
+  public void create(String topic, int partitions) {
+    cluster.create(topic, partitions, Map.of());
+  }
+
   /** Only compaction removes records from the topic. */
   public void create(String topic, int partitions, String cleanupPolicy) {
     cluster.create(
@@ -121,6 +125,10 @@ public final class Deployment {
   public void write(NewRecord record, long atMs) {
     EncodedRecord encoded = RecordToSend.of(record).encode(atMs);
     world.at(micros(atMs), () -> cluster.logOf(encoded).append(encoded, null));
+  }
+
+  public void add(String name, int instanceCount, Definition definition) {
+    add(name, instanceCount, List.of(), definition);
   }
 
   /** The instances start when time passes. */

@@ -27,6 +27,7 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.Windows;
+import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Partitioning;
 import io.gofka.support.InCi;
@@ -677,7 +678,7 @@ class JoinOrderTest {
         new Trial(1, app -> program.apply(app).filter(value -> value.startsWith("1today")).to(OUT));
     trial.start();
     trial.pass(20 * SECONDS);
-    for (int i = 0; i < 4_000 && trial.output.isEmpty(); i++) {
+    for (int i = 0; i < 5_000 && trial.output.isEmpty(); i++) {
       trial.send(busy, trial.anyKey(), i % 2 + "r" + i, YESTERDAY_MS + i);
       if (i == 500) {
         trial.send(ORDERS, "1", "1today", trial.wallClockMs());
@@ -841,7 +842,11 @@ class JoinOrderTest {
 
     private void onCommitted(StoredRecord record) {
       if (record.topic().equals(OUT.name())) {
-        assertEquals(List.of(), record.headers());
+        assertEquals(
+            List.of(),
+            record.headers().stream()
+                .filter(each -> !each.name().equals(TimeHeader.NAME))
+                .toList());
         output.add(TEXT.decode(record.value()));
       }
     }

@@ -158,10 +158,16 @@ final class SimulatedCluster {
     for (String name : names) {
       if (topics.containsKey(name)) {
         Created topic = topics.get(name);
-        boolean deletesOld =
-            topic.settings().getOrDefault("cleanup.policy", "delete").contains("delete");
         long keptMs = topic.micros("delete.retention.ms", DEFAULT_DELETE_RETENTION_MS) / MILLIS;
-        shapes.put(name, new TopicShape(topic.logs().size(), MAX_RECORD_BYTES, deletesOld, keptMs));
+        String policy = topic.settings().getOrDefault("cleanup.policy", "delete");
+        shapes.put(
+            name,
+            new TopicShape(
+                topic.logs().size(),
+                MAX_RECORD_BYTES,
+                policy.contains("delete"),
+                policy.contains("compact"),
+                keptMs));
       }
     }
     return shapes;

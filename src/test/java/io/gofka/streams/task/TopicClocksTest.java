@@ -9,13 +9,14 @@ import io.gofka.streams.operator.Times;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TopicClocksTest {
   private static final long DAY_MS = 86_400_000;
   private static final TopicPartition IN = new TopicPartition("in", 0);
 
-  private final TopicClocks clocks = new TopicClocks();
+  private final TopicClocks clocks = new TopicClocks(Set.of("untimed"));
   private final Map<TopicPartition, InputOffset> committed =
       new HashMap<>(Map.of(IN, new InputOffset(1, DAY_MS, false)));
   private long nowMs;
@@ -60,6 +61,13 @@ class TopicClocksTest {
     task.pass(60_000);
     task.fetch("in");
     assertEquals(7, task.timeMs());
+  }
+
+  @Test
+  void liveTopicThatLeadsOnlyToOutputsDoesNotMoveAQuietTopic() {
+    committed.put(new TopicPartition("untimed", 0), new InputOffset(1, 30 * DAY_MS, false));
+
+    assertEquals(DAY_MS + 49_000, timeAfter(200));
   }
 
   private long timeAfter(int seconds) {

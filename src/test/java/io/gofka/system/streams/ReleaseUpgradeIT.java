@@ -195,7 +195,8 @@ class ReleaseUpgradeIT {
     assertEquals(nCopies(hour * ORDERS_PER_HOUR, "Steady"), values("sold", "pen"));
     assertEquals(nCopies(hour - 1, String.valueOf(ORDERS_PER_HOUR)), values("hours", "pen"));
     Stream.concat(read("sold"), read("labels"))
-        .forEach(record -> assertEquals(List.of(), record.headers()));
+        .flatMap(record -> record.headers().stream())
+        .forEach(header -> assertEquals("gofka.time", header.name()));
   }
 
   private long itemsWith(String label) {

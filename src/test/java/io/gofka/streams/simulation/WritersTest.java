@@ -1,0 +1,305 @@
+package io.gofka.streams.simulation;
+
+import static io.gofka.streams.simulation.SumChain.at;
+import static io.gofka.streams.simulation.SumChain.numbers;
+import static io.gofka.streams.simulation.SumChain.summing;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.Streams;
+import io.gofka.streams.task.TimeHeader;
+import io.gofka.streams.task.TopicShape;
+import io.gofka.support.InCi;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** How long the windows of the application {@code second} wait for the writer of its input. */
+@InCi
+@ExtendWith(QuietLogs.class)
+class WritersTest {
+  private final SumChain chain = new SumChain();
+  private final Streams first = summing("first", "in", 1, "mid");
+  private final Streams second = summing("second", "mid", 5, "out").waitForWriters(ofMinutes(10));
+
+  /** Two minutes are summed, and the third is open. Without a wait, 09:05 is passed by 09:08. */
+  private void stopWriterAtHalfPastTwo() {
+    chain.start(first);
+    chain.start(second);
+    chain.sendUntil("09:02:30");
+    chain.stop("first");
+  }
+
+  @Test
+  void retiredWriterIsWaitedForAndThenForgotten() {
+    stopWriterAtHalfPastTwo();
+
+    chain.runUntil("09:14:50");
+    assertEquals(0, chain.total("out"));
+    assertStatus(
+        "waits for the application first, which writes that topic and has reached 2026-01-01T09:02:15Z. first has not run since 2026-01-01T09:02:");
+    // The clocks of the instances are up to a few seconds wrong.
+    assertTrue(
+        chain.status("second").matches("(?s).*it goes on, or at 2026-01-01T09:1(4:5|5:0).*"));
+    chain.runUntil("09:15:20");
+    assertEquals(24, chain.total("out"));
+    List<StoredRecord> notes = chain.statusRecords("second", "writer/mid/first");
+    assertNull(notes.get(notes.size() - 1).value());
+  }
+
+  @Test
+  void readerThatRestartsKnowsTheWriterThatIsDown() {
+    stopWriterAtHalfPastTwo();
+    chain.runUntil("09:09");
+    chain.stop("second");
+    chain.start(second);
+    chain.runUntil("09:12");
+    chain.start(first);
+
+    chain.sendUntil("09:15");
+    assertCompleteAt("09:21");
+  }
+
+  @Test
+  void writerThatIsResetIsNotWaitedFor() {
+    stopWriterAtHalfPastTwo();
+    chain.cluster.delete("first.streams");
+
+    chain.runUntil("09:08");
+    assertEquals(24, chain.total("out"));
+  }
+
+  @Test
+  void ignoredWriterIsNotWaitedFor() {
+    second.ignoreWriter("first");
+    stopWriterAtHalfPastTwo();
+
+    chain.runUntil("09:08");
+    assertEquals(24, chain.total("out"));
+    assertEquals(List.of(), chain.statusRecords("second", "writer/"));
+  }
+
+  @Test
+  void writerThatRunsIsWaitedForWithoutLimit() {
+    RunningStreams writer = chain.start(first);
+    chain.start(second.waitForWriters(ofMinutes(1)));
+    chain.sendUntil("09:02:30");
+    writer.pause();
+    chain.runUntil("09:10");
+    assertStatus("The wait ends when first goes on; see: gofka streams first");
+
+    writer.resume();
+    chain.sendUntil("09:15");
+    assertCompleteAt("09:21");
+  }
+
+  @Test
+  void outageOfTheWritersStatusTopicDoesNotEndTheWait() {
+    RunningStreams writer = chain.start(first);
+    chain.start(second.waitForWriters(ofMinutes(1)));
+    chain.sendUntil("09:02:30");
+    writer.pause();
+    chain.cluster.log(new TopicPartition("first.streams", 0)).loseLeader(420 * World.SECONDS);
+
+    chain.runUntil("09:10");
+    assertEquals(0, chain.total("out"));
+  }
+
+  @Test
+  void writerIsNotForgottenWhileItsRecordsAreUnread() {
+    chain.start(first);
+    RunningStreams reader = chain.start(second.waitForWriters(ofMinutes(1)));
+    chain.sendUntil("09:01:30");
+    reader.pause();
+    chain.sendUntil("09:02:30");
+    chain.stop("first");
+
+    chain.runUntil("09:08");
+    assertTrue(
+        chain.statusRecords("second", "writer/").stream().allMatch(note -> note.value() != null));
+  }
+
+  @Test
+  void statelessApplicationPassesTheWaitOn() {
+    Streams copy = Streams.named("copier");
+    copy.stream(numbers("mid")).keyBy("same", any -> "all", Codec.string()).to(numbers("copy"));
+    chain.start(first);
+    chain.start(copy);
+    chain.start(summing("second", "copy", 5, "out"));
+    chain.sendUntil("09:02:30");
+    chain.stop("first");
+    chain.runUntil("09:10");
+    chain.start(first);
+
+    chain.sendUntil("09:15");
+    assertCompleteAt("09:22");
+  }
+
+  @Test
+  void withoutReadOnTheWritersStatusTheChainIsExactAndNamesTheAcl() {
+    chain.clusterOf("second").forbid("first.streams");
+    List<String> warnings =
+        LoggedWarnings.during(
+            () -> {
+              stopWriterAtHalfPastTwo();
+              chain.runUntil("09:12:30");
+            });
+    assertEquals(1, warnings.size(), warnings.toString());
+    assertTrue(warnings.get(0).endsWith("Allow Read on the topic first.streams"), warnings.get(0));
+    assertStatus("Allow Read on the topic first.streams for prompt results");
+
+    chain.start(first);
+    chain.sendUntil("09:17");
+    assertEquals(30, chain.total("out"), "the empty partition follows the headers");
+    assertCompleteAt("09:39");
+  }
+
+  @Test
+  void withoutReadTheResultsOfABacklogDoNotWaitForAnotherTransaction() {
+    chain.clusterOf("second").forbid("first.streams");
+    for (int minute = 0; minute <= 21; minute++) {
+      chain.send(0, at("02:00").plus(ofMinutes(minute)));
+      chain.send(1, at("02:00").plus(ofMinutes(minute)));
+    }
+    chain.start(first.partitions("all", 1));
+    chain.runUntil("09:00:20");
+    chain.stop("first");
+    chain.start(second);
+
+    chain.runUntil("09:04");
+    assertEquals(40, chain.total("out"));
+  }
+
+  @Test
+  void withoutReadAWriterWithRareResultsMayBeDownForTheWholeWait() {
+    chain.clusterOf("second").forbid("first.streams");
+    Streams rare = summing("first", "in", 10, "mid");
+    chain.start(rare);
+    chain.start(summing("second", "mid", 20, "out").waitForWriters(ofMinutes(5)));
+    chain.sendUntil("09:19:50");
+    chain.stop("first");
+    chain.sendUntil("09:24:50");
+    chain.start(rare);
+
+    chain.sendUntil("09:31");
+    assertEquals(0, chain.total("late"));
+    assertEquals(240, chain.total("out"));
+  }
+
+  /** An instance that writes no header reports as an instance of release 0.3.0 does. */
+  @Test
+  void writerWithAnOldInstanceWritesNoHeaderAndIsNotWaitedFor() {
+    chain.start(first);
+    chain.start(second);
+    chain.sendUntil("09:01:30");
+    chain.start(summing("first", "in", 1, "mid").withoutTimeHeader());
+    chain.sendUntil("09:05");
+
+    assertCompleteAt("09:11");
+    assertEquals(
+        List.of(true, false, false, false, false),
+        chain.records("mid").stream().map(TimeHeader::isOn).toList());
+  }
+
+  @Test
+  void applicationsInACycleDoNotWaitForEachOther() {
+    Streams head = Streams.named("first");
+    SumChain.sumUp(head.stream(numbers("in")).merge(head.stream(numbers("out"))), 1, "mid");
+    chain.append(numbers("out").record("key", 0L).partition(0), at("09:00"), List.of());
+    chain.start(head);
+    chain.start(summing("second", "mid", 1, "out"));
+
+    List<String> warnings = LoggedWarnings.during(() -> chain.sendUntil("09:16"));
+    assertTrue(chain.records("mid").size() >= 4, chain.status("first"));
+    assertTrue(warnings.toString().contains("from this application's own output"), "" + warnings);
+  }
+
+  @Test
+  void topicHasAtMostSixteenWriters() {
+    chain.start(second);
+    for (int i = 0; i < 20; i++) {
+      var record = RecordToSend.of(numbers("mid").record("key", 1L).partition(0));
+      chain.append(
+          new TimeHeader("stranger" + i, 0, List.of())
+              .addTo(record.encode(at("09:00").toEpochMilli()), new TopicShape(2, 1_000, true))
+              .orElseThrow());
+    }
+
+    List<String> warnings = LoggedWarnings.during(() -> chain.runUntil("09:08"));
+    assertTrue(warnings.toString().contains("More than 16 applications write mid"), "" + warnings);
+    assertEquals(
+        16,
+        chain.statusRecords("second", "writer/").stream()
+            .map(note -> Codec.string().decode(note.key()))
+            .distinct()
+            .count());
+    assertEquals(20, chain.total("out"), "none of them has a status topic");
+  }
+
+  @Test
+  void firstAndLastRecordOfATransactionHaveTheHeaderAndInACompactedTopicEachRecord() {
+    chain.cluster.create("compacted", 1, Map.of("cleanup.policy", "compact"));
+    Streams app = Streams.named("first");
+    var thrice = app.stream(numbers("in")).flatMap(number -> List.of(number, number, number));
+    thrice.to(numbers("mid"));
+    thrice.to(numbers("compacted"));
+    chain.start(app);
+    chain.send(0, at("09:00"));
+    chain.runUntil("09:00:20");
+
+    assertEquals(
+        List.of(true, false, true), chain.records("mid").stream().map(TimeHeader::isOn).toList());
+    assertEquals(
+        List.of(true, true, true),
+        chain.records("compacted").stream().map(TimeHeader::isOn).toList());
+  }
+
+  @Test
+  void readerWithIdleAfterDoesNotWait() {
+    second.idleAfter(ofSeconds(10));
+    stopWriterAtHalfPastTwo();
+
+    chain.runUntil("09:05:30");
+    assertEquals(24, chain.total("out"));
+  }
+
+  @Test
+  void idleApplicationWithoutWindowsWritesLittle() {
+    Streams app = Streams.named("first");
+    app.stream(numbers("in"))
+        .keyBy("all", any -> "all", Codec.string())
+        .aggregate("count", Aggregate.count())
+        .to(numbers("mid"));
+    chain.start(app);
+    chain.sendUntil("09:00:10");
+    chain.runUntil("09:20");
+    int marks = chain.records("first.all.repartition").size();
+    int times = chain.statusRecords("first", "times").size();
+
+    chain.runUntil("09:40");
+    assertTrue(chain.records("first.all.repartition").size() - marks <= 8, "each task, twice");
+    assertTrue(chain.statusRecords("first", "times").size() - times <= 8);
+  }
+
+  private void assertStatus(String part) {
+    assertTrue(chain.status("second").contains(part), chain.status("second"));
+  }
+
+  private void assertCompleteAt(String time) {
+    chain.runUntil(time);
+    assertEquals(0, chain.total("late"));
+    assertEquals(chain.sent, chain.total("out"), chain.status("second"));
+  }
+}

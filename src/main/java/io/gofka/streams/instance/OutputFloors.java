@@ -73,6 +73,11 @@ final class OutputFloors {
     return times;
   }
 
+  /** Empty for a topic that is no output. */
+  Optional<OutputTime> floor(String topic) {
+    return times().floor(topic);
+  }
+
   /** The application's own topic has new records. */
   void onPublished() {
     own.read().times().ifPresent(times()::raiseTo);
@@ -157,7 +162,7 @@ final class OutputFloors {
   }
 
   private Written begin(String topic, List<EncodedRecord> records) {
-    long floorMs = times().floor(topic).orElseThrow().timeMs();
+    long floorMs = floor(topic).orElseThrow().timeMs();
     var before = new TimeHeader(application, floorMs, writers.upstreamOf(topic));
     return new Written(before, topics.shape(topic).orElseThrow(), records);
   }

@@ -7,6 +7,7 @@ import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.InputBounds;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TaskEffect;
+import io.gofka.streams.topology.TimedOutputs;
 import io.gofka.streams.topology.Topology;
 import java.time.Instant;
 import java.util.HashMap;
@@ -133,6 +134,22 @@ final class SharedTime implements StatusFeed.Listener {
     bounds = next.equals(bounds) ? bounds : next;
   }
 
+  /** By input. An input that this application writes is complete only with those results. */
+  private Map<String, Long> completeMs() {
+    long declaredMs = own.read().completeMs();
+    if (declaredMs == Times.NONE) {
+      return Map.of();
+    }
+    TimedOutputs outputs = topics.layout().topology().outputs();
+    Map<String, Long> completeMs = new HashMap<>();
+    for (String input : inputs) {
+      Optional<OutputTime> written = floors.floor(input).filter(any -> !outputs.isInCycle(input));
+      completeMs.put(
+          input, Math.min(declaredMs, written.map(OutputTime::completeMs).orElse(declaredMs)));
+    }
+    return completeMs;
+  }
+
   /**
    * The records that a time covers were written before it became known, so they are below the high
    * watermarks that are asked for afterwards. A fetch can show an older high watermark after an
@@ -140,13 +157,13 @@ final class SharedTime implements StatusFeed.Listener {
    */
   private void maybeCheck() {
     Map<String, Map<String, OutputTime>> times = writers.times();
-    long completeMs = own.read().completeMs();
+    Map<String, Long> completeMs = completeMs();
     List<TopicPartition> partitions =
-        topics.partitionsOf(completeMs == Times.NONE ? times.keySet() : inputs);
+        topics.partitionsOf(completeMs.isEmpty() ? times.keySet() : inputs);
     InputBounds.Check last = bounds.check();
     boolean isKnown =
         last.times().equals(times)
-            && last.completeMs() == completeMs
+            && last.completeMs().equals(completeMs)
             && last.endOffsets().keySet().containsAll(partitions);
     if (!isChecking && !isKnown && !partitions.isEmpty()) {
       isChecking = true;

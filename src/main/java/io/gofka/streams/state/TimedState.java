@@ -20,6 +20,7 @@ public final class TimedState {
   private final BatchedState state;
   private final Map<EntryKind, Upcoming> upcoming = new EnumMap<>(EntryKind.class);
   private final OptionalLong storedTimeMs;
+  private final boolean wasPassing;
   private long nextSequence;
 
   public TimedState(BatchedState state) {
@@ -30,6 +31,7 @@ public final class TimedState {
             ? OptionalLong.empty()
             : OptionalLong.of(ByteBuffer.wrap(progress).getLong());
     this.nextSequence = progress == null ? 0 : ByteBuffer.wrap(progress).getLong(Long.BYTES);
+    this.wasPassing = progress != null && progress.length > 2 * Long.BYTES;
   }
 
   /** The time that its operator had reached with the last change before the task was opened. */
@@ -37,13 +39,21 @@ public final class TimedState {
     return storedTimeMs;
   }
 
-  /** Before each seal, so that no restart or upgrade opens a closed window again. */
-  public void storeTime(long timeMs) {
+  /** Whether some entries of the {@link #storedTimeMs} may have been due already. */
+  public boolean wasPassing() {
+    return wasPassing;
+  }
+
+  /**
+   * Before each seal, so that no restart or upgrade opens a closed window again.
+   *
+   * @param isPassing the inputs are beyond this time, whose entries are due one by one. It adds a
+   *     byte, which release 0.3.0 ignores.
+   */
+  public void storeTime(long timeMs, boolean isPassing) {
     if (state.isChanged()) {
-      state.put(
-          PROGRESS,
-          ByteBuffer.allocate(2 * Long.BYTES).putLong(timeMs).putLong(nextSequence).array(),
-          false);
+      ByteBuffer progress = ByteBuffer.allocate(2 * Long.BYTES + (isPassing ? 1 : 0));
+      state.put(PROGRESS, progress.putLong(timeMs).putLong(nextSequence).array(), false);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.gofka.streams.task;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.streams.operator.Times;
 import java.util.List;
 import java.util.Map;
 
@@ -25,13 +24,13 @@ public record InputBounds(Map<String, List<Writer>> writers, Check check) {
    * Times that count for a partition once it is processed up to its end offset.
    *
    * @param times by topic and writer
-   * @param completeMs up to which all inputs have been declared complete, or {@link Times#NONE}
+   * @param completeMs by topic: up to which it has been declared complete
    * @param endOffsets the high watermarks, asked for after the times were known
    */
   public record Check(
       Map<String, Map<String, OutputTime>> times,
-      long completeMs,
+      Map<String, Long> completeMs,
       Map<TopicPartition, Long> endOffsets) {
-    public static final Check NONE = new Check(Map.of(), Times.NONE, Map.of());
+    public static final Check NONE = new Check(Map.of(), Map.of(), Map.of());
   }
 }

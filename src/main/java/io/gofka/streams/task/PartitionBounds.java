@@ -82,7 +82,7 @@ final class PartitionBounds {
           .times()
           .getOrDefault(partition.topic(), Map.of())
           .forEach((writer, time) -> times.computeIfPresent(writer, (any, old) -> old.max(time)));
-      completeMs = Math.max(completeMs, pending.completeMs());
+      completeMs = Math.max(completeMs, pending.completeMs().getOrDefault(topic(), Times.NONE));
       await(pending.equals(latestCheck) ? null : latestCheck);
       sumUp();
     }

@@ -76,6 +76,10 @@ final class Stage implements OperatorContext {
   private Edge[] edges = {};
 
   private long timeMs = Times.NONE;
+
+  /** Where {@link #timeMs} is going. After a restart, the inputs' time can be behind it. */
+  private long goalMs = Times.NONE;
+
   private long passedOnMs = Times.NONE;
   private long completeMs = Times.NONE;
 
@@ -115,6 +119,7 @@ final class Stage implements OperatorContext {
     this.expiries = operator.expiries();
     if (!expiries.isEmpty()) {
       timeMs = timedState.storedTimeMs().orElse(Times.NONE);
+      goalMs = timedState.wasPassing() ? timeMs + 1 : timeMs;
     }
   }
 
@@ -235,6 +240,7 @@ final class Stage implements OperatorContext {
 
   void onSourceTime(long ofInputMs, boolean fromClock, long completeUntilMs) {
     timeMs = ofInputMs;
+    goalMs = ofInputMs;
     completeMs = completeUntilMs;
     risenAtMs = task.now().timestampMs();
     byClock = fromClock;
@@ -257,7 +263,8 @@ final class Stage implements OperatorContext {
     for (int i = 0; i < delayed.size(); i++) {
       targetMs = Math.min(targetMs, delayed.get(i).timeLimitMs());
     }
-    targetMs = Math.max(targetMs, timeMs);
+    targetMs = Math.max(targetMs, goalMs);
+    goalMs = targetMs;
     Due due = firstDue(targetMs);
     timeMs = Math.max(timeMs, due == null ? targetMs : due.lastMs);
     if (completeUntilMs > completeMs && !holdsRecords()) {
@@ -331,7 +338,7 @@ final class Stage implements OperatorContext {
       stamper.beforeSeal();
     }
     if (!expiries.isEmpty()) {
-      timedState.storeTime(timeMs);
+      timedState.storeTime(timeMs, goalMs > timeMs);
     }
     return marks == null
         ? Optional.empty()

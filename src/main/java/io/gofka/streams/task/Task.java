@@ -199,6 +199,7 @@ public final class Task {
   /** The first call must come before all other events. */
   public void onBounds(InputBounds bounds) {
     allInputs.forEach(input -> input.onBounds(bounds));
+    waits.onBounds(bounds);
   }
 
   /** Quiet partitions take their time from it with the next answer to a fetch. */

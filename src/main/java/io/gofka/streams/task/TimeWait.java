@@ -4,6 +4,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.Node;
 import java.time.Instant;
+import java.util.List;
 
 /** Why the windows and timers behind a task wait although it has read its input, and until when. */
 public record TimeWait(Reason reason, String text) {
@@ -61,13 +62,18 @@ public record TimeWait(Reason reason, String text) {
                 writer.outlook()));
   }
 
-  TimeWait withRemedy(String application) {
+  TimeWait withRemedy(String application, List<String> writers) {
+    String before =
+        writers.isEmpty()
+            ? ""
+            : ". Before that, complete %s and wait for the results, which would otherwise be late"
+                .formatted(String.join(" and ", writers));
     return reason == Reason.FIRST_RECORD
         ? this
         : new TimeWait(
             reason,
-            "%s. If the input is complete: gofka streams complete %s --until TIME, or completeUntil(…)"
-                .formatted(text, application));
+            "%s. If the input is complete: gofka streams complete %s --until TIME, or completeUntil(…)%s"
+                .formatted(text, application, before));
   }
 
   TimeWait withDeadline(Node node, long timestampMs) {

@@ -12,6 +12,7 @@ final class TimeWaits {
   private final List<Stage> timed;
   private final TaskSetup setup;
   private final long keepMs;
+  private InputBounds bounds = InputBounds.NONE;
   private Optional<TimeWait> found = Optional.empty();
   private long keptUntilMs = Long.MIN_VALUE;
 
@@ -20,6 +21,10 @@ final class TimeWaits {
     this.keepMs = setup.hasPauses() ? KEEP_MS : 0;
     this.inputs = inputs.stream().filter(Input::needsTime).toList();
     this.timed = timed;
+  }
+
+  void onBounds(InputBounds known) {
+    bounds = known;
   }
 
   Optional<TimeWait> current(long nowMs) {
@@ -37,7 +42,15 @@ final class TimeWaits {
 
   /** The test driver has only its clock. */
   private TimeWait withRemedy(TimeWait wait) {
-    return setup.hasPauses() ? wait.withRemedy(setup.layout().topology().name()) : wait;
+    String application = setup.layout().topology().name();
+    List<String> writers =
+        bounds.writers().values().stream()
+            .flatMap(List::stream)
+            .map(InputBounds.Writer::application)
+            .filter(writer -> !writer.equals(application))
+            .distinct()
+            .toList();
+    return setup.hasPauses() ? wait.withRemedy(application, writers) : wait;
   }
 
   private TimeWait withDeadline(TimeWait wait) {

@@ -52,4 +52,13 @@ public final class TimedOutputs {
   public boolean dependsOn(String output, String input) {
     return inputs.getOrDefault(output, Set.of()).contains(input);
   }
+
+  /** Whether the application computes an output from that same topic, also by way of others. */
+  public boolean isInCycle(String output) {
+    Set<String> reached = new HashSet<>(inputs.getOrDefault(output, Set.of()));
+    for (int hops = 1; hops < inputs.size(); hops++) {
+      List.copyOf(reached).forEach(topic -> reached.addAll(inputs.getOrDefault(topic, Set.of())));
+    }
+    return reached.contains(output);
+  }
 }

@@ -1,6 +1,7 @@
 package io.gofka.streams.simulation;
 
 import static io.gofka.streams.simulation.SumChain.at;
+import static io.gofka.streams.simulation.SumChain.numbers;
 import static io.gofka.streams.simulation.SumChain.summing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,9 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
+import io.gofka.streams.Windows;
 import io.gofka.streams.status.TimeRecords;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +87,62 @@ class CompleteInputTest {
     chain.start(summing("second", "mid", 360, "out"));
     chain.runUntil("09:00:40");
     assertEquals(1, chain.total("out"));
+  }
+
+  @Test
+  void inputThatTheApplicationWritesItselfIsCompleteOnlyWithThoseResults() {
+    Streams app = Streams.named("first");
+    app.stream(numbers("in")).to(numbers("mid"));
+    app.stream(numbers("mid"))
+        .grace(Duration.ZERO)
+        .aggregate("counts", Windows.tumbling(Duration.ofHours(1)), Aggregate.count())
+        .results()
+        .map(window -> window.value())
+        .to(numbers("out"));
+    RunningStreams running = chain.start(app);
+    chain.runUntil("09:00:20");
+    running.pause();
+    chain.runUntil("09:00:22");
+    chain.send(0, at("02:10"));
+    complete(running, at("03:00"));
+    chain.runUntil("09:00:30");
+    running.resume();
+
+    chain.runUntil("09:00:50");
+    assertEquals(1, chain.total("out"), chain.status("first"));
+  }
+
+  @Test
+  void inputsInACycleOfOneApplicationDoNotWaitForEachOther() {
+    Streams app = Streams.named("first");
+    var mid = app.stream(numbers("mid"));
+    app.stream(numbers("in")).merge(app.stream(numbers("copy"))).to(numbers("mid"));
+    mid.filter(number -> number > 1).to(numbers("copy"));
+    SumChain.sumUp(mid, 60, "out");
+    chain.send(0, at("02:10"));
+    RunningStreams running = chain.start(app);
+    chain.runUntil("09:00:20");
+
+    complete(running, at("03:00"));
+    chain.runUntil("09:00:40");
+    assertEquals(1, chain.total("out"));
+  }
+
+  @Test
+  void everyWaitOfAReaderAdvisesToCompleteTheWriterBefore() {
+    chain.send(0, at("02:10"));
+    chain.send(1, at("02:10"));
+    chain.send(0, at("03:10"));
+    chain.send(1, at("03:10"));
+    chain.start(hourly);
+    chain.start(summing("second", "mid", 360, "out"));
+    chain.runUntil("09:00:30");
+
+    String status = chain.status("second");
+    assertEquals(
+        4,
+        status.lines().filter(line -> line.contains("Before that, complete first")).count(),
+        status);
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.Aggregate;
 import io.gofka.streams.Streams;
 import io.gofka.streams.TestDriver;
+import io.gofka.streams.Windows;
 import io.gofka.streams.operator.Times;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -41,13 +43,14 @@ class InputBoundsTest {
         Map.of("in", List.of(new InputBounds.Writer("first", false, ""))),
         new InputBounds.Check(
             Map.of("in", Map.of("first", OutputTime.at(timeMs))),
-            Times.NONE,
+            Map.of(),
             Map.of(PARTITION, endOffset)));
   }
 
   private static InputBounds completeUntil(long timeMs, long endOffset) {
     return new InputBounds(
-        Map.of(), new InputBounds.Check(Map.of(), timeMs, Map.of(PARTITION, endOffset)));
+        Map.of(),
+        new InputBounds.Check(Map.of(), Map.of("in", timeMs), Map.of(PARTITION, endOffset)));
   }
 
   private static List<Header> header(String topic, long timestampMs, long floorMs) {
@@ -110,6 +113,28 @@ class InputBoundsTest {
     task.task.onBounds(writerAt(500, 0));
 
     assertEquals(List.of(), task.output());
+  }
+
+  @Test
+  void windowClosesOnceIfTheTaskStopsBetweenTwoKeysOfTheSameEnd() {
+    app.stream(IN)
+        .grace(Duration.ZERO)
+        .aggregate("counts", Windows.tumbling(Duration.ofMillis(500)), Aggregate.count())
+        .results()
+        .map(window -> window.value().toString())
+        .to(OUT);
+    var task = new OwnedTask(app);
+    task.fetch("in", "a=1@100", "b=2@100");
+    task.runAndCommit();
+    task.task.onBounds(completeUntil(500, 2));
+    task.run(1, Task.Mode.ALL);
+    assertEquals(List.of("a=1@499"), OwnedTask.output(task.commit(task.seal())));
+
+    task.openAgain();
+    task.task.onBounds(completeUntil(500, 3));
+    task.fetch("in", "a=3@200");
+    assertEquals(List.of("b=1@499"), task.output());
+    assertEquals(1, task.status().late());
   }
 
   @Test

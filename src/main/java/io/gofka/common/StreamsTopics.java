@@ -17,7 +17,7 @@ public final class StreamsTopics {
       "repartition|subscription-(registration|response)-topic"
           + "|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic";
 
-  private static final String OF_APPLICATION = "streams|queries";
+  private static final String OF_APPLICATION = "streams|queries|dropcounts";
   private static final String OF_JOIN = "requests|answers|subscriptions";
   private static final String OF_FILL = "(right)?fillstate";
 

@@ -27,8 +27,9 @@ final class GraceWatch {
 
   /**
    * @param timeMs of the input at that port
+   * @param completeMs up to which the input was declared complete. No grace delays that time.
    */
-  void onRecord(int port, long timestampMs, long timeMs) {
+  void onRecord(int port, long timestampMs, long timeMs, long completeMs) {
     if (timestampMs >= timeMs) {
       return;
     }
@@ -37,8 +38,9 @@ final class GraceWatch {
       ahead = graces.ahead(node);
     }
     for (Graces.Ahead next : ahead) {
-      long behindMs = timeMs - next.operator().onTimeUntilMs(timestampMs);
-      if (behindMs > next.graceMs()) {
+      long onTimeUntilMs = next.operator().onTimeUntilMs(timestampMs);
+      long behindMs = timeMs - onTimeUntilMs;
+      if (behindMs > next.graceMs() && onTimeUntilMs >= completeMs) {
         long beforeMs = graces.upTo(node.inputs().get(port).node());
         task.drops.onGraceNeeded(next.operator(), Math.min(beforeMs + behindMs, Times.FOREVER_MS));
       }

@@ -162,7 +162,7 @@ final class Stage implements OperatorContext {
   private void receive(int port, Element<?, ?> record, long atTimeMs) {
     checkPlacement(port, record);
     if (node.countsLate() || (inputs.size() > 1 && !node.inputs().get(port).isLookup())) {
-      graceWatch.onRecord(port, record.timestampMs(), atTimeMs);
+      graceWatch.onRecord(port, record.timestampMs(), atTimeMs, completeMs);
     }
     DelayedLane lane = delayedAt(port);
     if (lane != null && (task.mayDefer || lane.hasBacklog()) && lane.add(record, atTimeMs)) {
@@ -454,7 +454,7 @@ final class Stage implements OperatorContext {
             task.now().timestampMs()));
     if (marks != null) {
       marks.onWritten(partition);
-      graceWatch.onRecord(0, value.timestampMs(), timeMs);
+      graceWatch.onRecord(0, value.timestampMs(), timeMs, completeMs);
     }
   }
 

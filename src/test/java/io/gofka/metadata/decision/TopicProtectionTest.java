@@ -269,6 +269,7 @@ class TopicProtectionTest {
             "app.a.repartition",
             "app.a.changelog",
             "app.queries",
+            "app.dropcounts",
             "app.a.requests",
             "app.a.waiting.changelog",
             "app.a-rightfillstate")) {

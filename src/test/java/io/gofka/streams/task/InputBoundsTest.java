@@ -188,6 +188,18 @@ class InputBoundsTest {
   }
 
   @Test
+  void noGraceIsNamedForARecordThatIsLateBecauseTheInputWasComplete() {
+    OwnedTask task = sorting();
+    task.task.onBounds(completeUntil(900, 0));
+    task.fetch("in", "a=1@100");
+    task.run();
+
+    Drops drops = task.task.drops().values().stream().reduce(Drops.NONE, Drops::plus);
+    assertEquals(1, drops.late());
+    assertEquals(0, drops.enoughGraceMs());
+  }
+
+  @Test
   void completeInputDoesNotOvertakeACallWhoseRecordIsOutOfOrder() {
     app.stream(IN)
         .mapAsync(8, value -> Uni.createFrom().item(value))

@@ -3,15 +3,6 @@ package io.gofka.system;
 import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.NumbersApplication.NAME;
-import static org.apache.kafka.common.acl.AclOperation.CREATE;
-import static org.apache.kafka.common.acl.AclOperation.DELETE;
-import static org.apache.kafka.common.acl.AclOperation.READ;
-import static org.apache.kafka.common.acl.AclOperation.WRITE;
-import static org.apache.kafka.common.resource.PatternType.LITERAL;
-import static org.apache.kafka.common.resource.PatternType.PREFIXED;
-import static org.apache.kafka.common.resource.ResourceType.GROUP;
-import static org.apache.kafka.common.resource.ResourceType.TOPIC;
-import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
@@ -22,26 +13,16 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
+import io.gofka.system.streams.StreamsUser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,23 +102,19 @@ class StreamsFaultsIT {
   void applicationNeedsOnlyTheRightsThatTheGuideNames() throws Exception {
     String open = "127.0.0.1:" + Ports.free();
     String guarded = "127.0.0.1:" + Ports.free();
-    BrokerSettings settings =
-        brokers(1)
-            .with("listeners", "PLAINTEXT://" + open + ",SASL_PLAINTEXT://" + guarded)
-            .with("sasl.enabled.mechanisms", "SCRAM-SHA-256")
-            .with(
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("super.users", "User:ANONYMOUS");
-    try (Broker broker = new GofkaProcess(settings)) {
+    try (Broker broker = new GofkaProcess(StreamsUser.withAcls(brokers(1), open, guarded))) {
       broker.start();
       load = new NumbersLoad(open, 1);
       try (Admin admin = KafkaClients.admin(open)) {
-        var password =
-            new UserScramCredentialUpsertion(
-                NAME, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096), "secret");
-        get(admin.alterUserScramCredentials(List.of(password)).all());
-        get(admin.createAcls(rightsOfTheGuide()).all());
-        start(guarded, 2, 1, List.of(NAME, "secret"));
+        new StreamsUser(
+                NAME,
+                List.of(NumbersApplication.NUMBERS, NumbersApplication.RATES),
+                List.of(
+                    NumbersApplication.ECHOES,
+                    NumbersApplication.WINDOWS,
+                    NumbersApplication.RATED))
+            .create(admin);
+        start(guarded, 2, 1, List.of(NAME, StreamsUser.PASSWORD));
         sendUntilBusy(20_000);
         instances.get(0).kill();
         instances.get(0).start();
@@ -155,31 +132,6 @@ class StreamsFaultsIT {
         finish();
       }
     }
-  }
-
-  private static List<AclBinding> rightsOfTheGuide() {
-    return Stream.of(
-            allow(GROUP, LITERAL, NAME, READ),
-            allow(TRANSACTIONAL_ID, PREFIXED, NAME + ".", WRITE),
-            allow(TOPIC, PREFIXED, NAME + ".", CREATE, READ, WRITE, DELETE),
-            allow(TOPIC, LITERAL, NumbersApplication.NUMBERS, READ),
-            allow(TOPIC, LITERAL, NumbersApplication.RATES, READ),
-            allow(TOPIC, LITERAL, NumbersApplication.ECHOES, WRITE),
-            allow(TOPIC, LITERAL, NumbersApplication.WINDOWS, WRITE),
-            allow(TOPIC, LITERAL, NumbersApplication.RATED, WRITE))
-        .flatMap(rights -> rights)
-        .toList();
-  }
-
-  private static Stream<AclBinding> allow(
-      ResourceType type, PatternType pattern, String name, AclOperation... operations) {
-    return Stream.of(operations)
-        .map(
-            operation ->
-                new AclBinding(
-                    new ResourcePattern(type, name, pattern),
-                    new AccessControlEntry(
-                        "User:" + NAME, "*", operation, AclPermissionType.ALLOW)));
   }
 
   /** Rounds of 40,000 records, each with a fault while they are processed. */

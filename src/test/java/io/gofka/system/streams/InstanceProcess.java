@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * An instance in a process of its own. It prints its tasks whenever they change, and closes at
- * SIGTERM. The names of its topics begin with that of the application and a dash.
+ * SIGTERM. Except for {@link Sales}, the names of its topics begin with that of the application and
+ * a dash.
  */
 final class InstanceProcess implements AutoCloseable {
 
@@ -50,7 +51,9 @@ final class InstanceProcess implements AutoCloseable {
     /** Counts the events of each value and hour. */
     HOURLY,
     /** Joins by a foreign key, and behind a {@code keyBy}; see {@link ReleaseUpgradeIT}. */
-    SHOP
+    SHOP,
+    /** The writer or the reader of {@link Sales}, by the application's name. */
+    SALES
   }
 
   private final ForkedProcess process;
@@ -142,8 +145,12 @@ final class InstanceProcess implements AutoCloseable {
     }
     // No test kills this program, and a repeated transaction would repeat its log lines.
     int timeoutMs = Program.valueOf(args[1]) == Program.HOURLY ? LIMIT_MS : TIMEOUT_MS;
+    Gofka.Builder client = Gofka.builder(args[0]);
+    if (options.containsKey("password")) {
+      client = client.login(args[2], options.get("password"));
+    }
     Gofka kafka =
-        Gofka.builder(args[0])
+        client
             .properties(
                 Map.of("session.timeout.ms", timeoutMs, "transaction.timeout.ms", timeoutMs))
             .connect();
@@ -174,6 +181,10 @@ final class InstanceProcess implements AutoCloseable {
 
   private static Streams describe(Program program, String name) {
     Streams app = Streams.named(name);
+    if (program == Program.SALES) {
+      Sales.describe(app, name);
+      return app;
+    }
     if (program == Program.SHOP) {
       describeShop(app, name);
       return app;

@@ -71,6 +71,9 @@ record ResetPreview(
           + (time.isEmpty() ? "" : ", from " + time)
           + (skipped() > 0 ? ", and " + skips : "");
     }
+    if (changes().findAny().isEmpty()) {
+      return group + " stays where it is in " + topic;
+    }
     return skipped() > 0
         ? group
             + " "
@@ -78,7 +81,7 @@ record ResetPreview(
             + " of "
             + topic
             + (time.isEmpty() ? ", and goes on with new ones" : ", and goes on at " + time)
-        : group + " stays where it is in " + topic;
+        : group + " moves past deleted records of " + topic;
   }
 
   private String beginning(String time) {

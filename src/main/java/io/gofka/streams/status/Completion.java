@@ -67,7 +67,7 @@ public final class Completion implements Plan {
 
   @Override
   public String toString() {
-    return "closes the windows of %s up to %s, once it has processed what its inputs have now. Earlier records that are written afterwards are late, so first complete the applications that write its inputs, and wait for their results"
+    return "the application %s closes its windows up to %s, once it has processed what its inputs have now. Earlier records that are written afterwards are late, so first complete the applications that write its inputs, and wait for their results"
         .formatted(planned.name(), until);
   }
 }

@@ -308,6 +308,10 @@ final class Input<K, V> {
     return source.isInternal() && !needsTime ? highestTimestampMs : boundedMs;
   }
 
+  long completeMs() {
+    return completeMs;
+  }
+
   long waitingBytes() {
     return waitingBytes;
   }

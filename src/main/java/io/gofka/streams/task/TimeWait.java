@@ -62,18 +62,27 @@ public record TimeWait(Reason reason, String text) {
                 writer.outlook()));
   }
 
-  TimeWait withRemedy(String application, List<String> writers) {
-    String before =
+  /**
+   * @param writers the other applications that write an input
+   * @param completeMs up to which the input has been declared complete, or {@link Times#NONE}
+   */
+  TimeWait withRemedy(String application, List<String> writers, long completeMs) {
+    if (reason == Reason.FIRST_RECORD) {
+      return this;
+    }
+    String condition =
+        completeMs == Times.NONE
+            ? "If the input is complete"
+            : "The input is complete until %s. For a later time".formatted(toSecond(completeMs));
+    String writersFirst =
         writers.isEmpty()
             ? ""
-            : ". Before that, complete %s and wait for the results, which would otherwise be late"
+            : ", complete %s and wait for the results. If windows still wait then"
                 .formatted(String.join(" and ", writers));
-    return reason == Reason.FIRST_RECORD
-        ? this
-        : new TimeWait(
-            reason,
-            "%s. If the input is complete: gofka streams complete %s --until TIME, or completeUntil(…)%s"
-                .formatted(text, application, before));
+    return new TimeWait(
+        reason,
+        "%s. %s%s: gofka streams complete %s --until TIME, or completeUntil(…)"
+            .formatted(text, condition, writersFirst, application));
   }
 
   TimeWait withDeadline(Node node, long timestampMs) {

@@ -50,7 +50,8 @@ final class TimeWaits {
             .filter(writer -> !writer.equals(application))
             .distinct()
             .toList();
-    return setup.hasPauses() ? wait.withRemedy(application, writers) : wait;
+    long completeMs = inputs.stream().mapToLong(Input::completeMs).min().orElseThrow();
+    return setup.hasPauses() ? wait.withRemedy(application, writers, completeMs) : wait;
   }
 
   private TimeWait withDeadline(TimeWait wait) {

@@ -51,6 +51,8 @@ class ResetPreviewTest {
     assertEquals(
         "billing skips 50 records of orders, and goes on with new ones",
         preview(Map.of(0, 7L), Map.of(0, 150L)).sentence(Optional.empty()));
+    assertEquals(
+        "billing moves past deleted records of orders", sentence(Map.of(0, 7L), Map.of(0, 100L)));
   }
 
   @Test

@@ -55,6 +55,10 @@ class CompleteInputTest {
     chain.runUntil("09:00:40");
     assertEquals(3, chain.total("mid"));
     assertEquals(1, chain.total("late"));
+
+    chain.runUntil("09:01:00");
+    String status = chain.status("first");
+    assertTrue(status.contains("The input is complete until 2026-01-01T04:00:00Z"), status);
   }
 
   @Test
@@ -141,7 +145,10 @@ class CompleteInputTest {
     String status = chain.status("second");
     assertEquals(
         4,
-        status.lines().filter(line -> line.contains("Before that, complete first")).count(),
+        status
+            .lines()
+            .filter(line -> line.contains("complete first and wait for the results"))
+            .count(),
         status);
   }
 

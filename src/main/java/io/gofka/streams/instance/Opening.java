@@ -2,6 +2,7 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.KeyRange;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * The one way to open a task: for a start, a move, a standby that takes over, and a failure.
@@ -30,6 +32,8 @@ import java.util.stream.Stream;
  * belongs to these offsets, so their ends are asked for afterwards.
  */
 final class Opening {
+  private static final Logger LOG = Loggers.of(Opening.class);
+
   /** Called while the scope lasts. */
   interface Listener extends RunningTask.Owner {
     void onRestoring(long lag);
@@ -183,8 +187,13 @@ final class Opening {
         task ->
             task.ifPresentOrElse(
                 opened -> run(opened, offsets),
-                () -> DeletedInput.explain(offsets, logs, scope, parts, this::onFailure)),
+                () -> DeletedInput.explain(offsets, logs, scope, parts, this::onDeletedInput)),
         this::onFailure);
+  }
+
+  private void onDeletedInput(Throwable cause) {
+    LOG.warn("Task {} can't be opened: {}", id, cause.getMessage());
+    onFailure(cause);
   }
 
   private void run(Task task, Map<TopicPartition, InputOffset> offsets) {

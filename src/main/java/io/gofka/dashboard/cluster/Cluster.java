@@ -5,6 +5,8 @@ import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -17,6 +19,24 @@ public interface Cluster {
   String selfNodeId();
 
   ClusterImage image();
+
+  /** Why a part is unknown or outdated. A node knows all parts of its own cluster. */
+  default Optional<Gap> gap(Gap.Part part) {
+    return Optional.empty();
+  }
+
+  /** Whether the image has the topic's overrides, and the defaults of its settings are known. */
+  default boolean knowsSettings(String topic) {
+    return true;
+  }
+
+  /**
+   * The values that a polled cluster gives to topics without an override, by the names of the
+   * topics' settings. Empty on a node, which derives the values from the broker's settings.
+   */
+  default Optional<Map<String, String>> topicDefaults() {
+    return Optional.empty();
+  }
 
   /** Addresses of the active brokers, with commas, for a client; empty while there is none. */
   default String bootstrapServers() {

@@ -25,6 +25,10 @@ public record Gap(Kind kind, String why) {
     TRANSACTIONS,
     /** The settings of topics; {@link Cluster#knowsSettings} tells it for one topic. */
     SETTINGS,
+    ACLS,
+    /** The users with SCRAM passwords. */
+    USERS,
+    QUOTAS,
     /**
      * What nodes tell only each other: byte rates, latency, connections, processes, the followers'
      * log ends, elections, commit times, the history of groups, mirrors and tiers.

@@ -33,8 +33,12 @@ final class ShardLosses {
       "More offsets are lost than were confirmed. Run the command again.";
   private static final String UNRESTORABLE_MARKER =
       "The commit marker at offset %s is lost above the high watermark, and the log lacks the first"
-          + " batch of its transaction, so a follower that can be elected could miss the commit."
-          + " Run the command again when the high watermark has passed that offset. If too few"
+          + " batch of its transaction, so a follower that can be elected could miss the commit.";
+  private static final String POSSIBLE_MARKER =
+      "Offset %s is lost above the high watermark. A follower that can be elected could miss the"
+          + " marker of a transaction whose records were given up earlier.";
+  private static final String AWAIT_HIGH_WATERMARK =
+      " Run the command again when the high watermark has passed that offset. If too few"
           + " replicas are in sync for that, lower the topic's min.insync.replicas until the offsets"
           + " are given up.";
 
@@ -178,6 +182,7 @@ final class ShardLosses {
       var placed = markers.place(inOrder(lost, copies.gaps()), partition.visibleStartOffset());
       List<OffsetRange> all = inOrder(lost, copies.ranges());
       Optional<Long> unrestorable = markers.unrestorableMarker(lost);
+      Optional<Long> possible = possibleMarkerOfForgottenTransaction(lost);
       if (!request.confirms(lost)
           || copies.ranges().stream()
               .anyMatch(range -> within(lost, range).findAny().isPresent())) {
@@ -189,7 +194,9 @@ final class ShardLosses {
       } else if (!all.stream().allMatch(log.damage()::isKnown)) {
         fail("Some of the offsets were repaired meanwhile. Run the command again.");
       } else if (unrestorable.isPresent()) {
-        fail(UNRESTORABLE_MARKER.formatted(unrestorable.get()));
+        fail(UNRESTORABLE_MARKER.formatted(unrestorable.get()) + AWAIT_HIGH_WATERMARK);
+      } else if (possible.isPresent()) {
+        fail(POSSIBLE_MARKER.formatted(possible.get()) + AWAIT_HIGH_WATERMARK);
       } else if (placed.isEmpty()) {
         fail("The lost offsets have no room for the missing transaction markers.");
       } else {
@@ -198,6 +205,21 @@ final class ShardLosses {
         repairs.giveUp(
             partition, new GivenUp(log, leaderEpoch, all, placed.get(), copies, compactedEnd));
       }
+    }
+
+    /**
+     * The last lost offset above the high watermark, if the log has given up offsets before. A
+     * follower may still know an open transaction whose records were all among these offsets. This
+     * log doesn't, if it has copied the gap or has recovered its producers from the batches.
+     */
+    private Optional<Long> possibleMarkerOfForgottenTransaction(List<OffsetRange> lost) {
+      if (log.compaction().removals().givenUpEndOffset() == 0) {
+        return Optional.empty();
+      }
+      return lost.stream()
+          .map(range -> range.endOffset() - 1)
+          .filter(offset -> offset >= log.highWatermark())
+          .max(Comparator.naturalOrder());
     }
 
     private void fail(String problem) {

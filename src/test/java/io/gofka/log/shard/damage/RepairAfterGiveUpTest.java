@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -415,6 +416,78 @@ class RepairAfterGiveUpTest {
     assertEquals(hasSecondBatch ? List.of(7L) : List.of(), producersOfMarkers(2));
     shards.assertRepaired();
     shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  /** A power failure can take the snapshots, because they aren't synced. */
+  private void restartLeaderWithoutSnapshots() throws IOException {
+    var leader = shards.broker(1);
+    for (String snapshot : leader.disk().files(LogFiles.PRODUCERS)) {
+      leader.disk().delete(snapshot);
+    }
+    leader.kill();
+    assertEquals(0, shards.log(1).producers().openTransactions(), "transactions of the leader");
+    assertEquals(1, shards.log(2).producers().openTransactions(), "transactions of the follower");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void followerEndsAGivenUpTransactionThatTheLeaderHasForgotten(boolean isMarkerLost)
+      throws IOException {
+    stop();
+    shards = new RottingShards(2, Map.of("internal.segment.bytes", "10000000"));
+    long first = shards.putInTransaction(7, "lost");
+    shards.append(9);
+    giveUp(first, 1, 2);
+    restartLeaderWithoutSnapshots();
+    shards.connect();
+    shards.cluster.advance(2_000);
+    shards.isolate(2);
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.append(3);
+
+    if (isMarkerLost) {
+      giveUp(marker, 1);
+      shards.age();
+      shards.cluster.configure(
+          "t", Map.of("min.insync.replicas", "1", "internal.segment.bytes", "10000000"));
+      shards.age();
+      shards.giveUp(shards.giveUp(List.of()).ranges());
+    }
+    shards.connect();
+    shards.age();
+
+    assertEquals(0, shards.log(2).producers().openTransactions(), "open transactions");
+    shards.assertRepaired();
+    shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  /** The leader's index can't list the abort, so consumers would take the record as committed. */
+  @Test
+  void recordOfAnOpenTransactionThatTheLeaderHasForgottenDoesNotComeBack() throws IOException {
+    shards.append(1);
+    long aborted = shards.putInTransaction(7, "aborted");
+    shards.append(9);
+    damageBoth(aborted);
+    giveUpOnlyOnTheLeader();
+    shards.broker(2).disk().removeRot();
+    restartLeaderWithoutSnapshots();
+    shards.age();
+    shards.makeUnreadable(1, 0);
+    shards.connect();
+    shards.scrub(1);
+    shards.cluster.advance(5_000);
+
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.age();
+    shards.age();
+
+    assertEquals(List.of(), shards.damage(1));
+    assertEquals(
+        List.of(0),
+        shards.batches(1).stream()
+            .filter(batch -> batch.baseOffset() == aborted)
+            .map(RecordBatch::recordsCount)
+            .toList());
   }
 
   /** All markers have the same size, so the index doesn't tell them apart. */

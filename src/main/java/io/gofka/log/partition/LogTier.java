@@ -144,13 +144,10 @@ public final class LogTier {
 
   /**
    * No transaction that is open at the bucket's end begins before this offset. A broker without a
-   * bucket can't find that out, so it assumes the worst once the log has had a marker.
+   * bucket can't find that out, so it assumes the worst: the producer may have expired.
    */
   private long openOffset() {
-    if (needsConfirmations) {
-      return lastAnswer.map(Answer::openOffset).orElse(Long.MAX_VALUE);
-    }
-    return log.producers().hasSeenMarker() ? 0 : Long.MAX_VALUE;
+    return needsConfirmations ? lastAnswer.map(Answer::openOffset).orElse(Long.MAX_VALUE) : 0;
   }
 
   /**

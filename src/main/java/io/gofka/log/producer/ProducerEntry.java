@@ -11,10 +11,6 @@ final class ProducerEntry {
   static final int MAX_CONSECUTIVE = 1 << 30;
 
   static final int NO_COORDINATOR_EPOCH = -1;
-
-  /** The producer has markers, but none with a coordinator's epoch. Snapshots store this value. */
-  static final int ONLY_MARKERS_WITHOUT_EPOCH = -2;
-
   static final long NO_TRANSACTION = -1;
 
   /** What is remembered of one batch. */
@@ -50,12 +46,6 @@ final class ProducerEntry {
 
   boolean isInTransaction() {
     return transactionFirstOffset != NO_TRANSACTION;
-  }
-
-  /** A restored commit marker has no coordinator's epoch, and an operator's marker may lack it. */
-  void onMarker(int markerCoordinatorEpoch) {
-    int latest = Math.max(coordinatorEpoch, markerCoordinatorEpoch);
-    coordinatorEpoch = latest < 0 ? ONLY_MARKERS_WITHOUT_EPOCH : latest;
   }
 
   /** Sequence numbers start again with a new epoch. */

@@ -286,7 +286,7 @@ public final class ProducerState {
   private Optional<AbortedTransaction> ended(
       RecordBatch batch, EndTxnMarker marker, long timestampMs) {
     ProducerEntry producer = enter(batch, timestampMs);
-    producer.onMarker(marker.coordinatorEpoch());
+    producer.coordinatorEpoch = Math.max(producer.coordinatorEpoch, marker.coordinatorEpoch());
     if (!producer.isInTransaction()) {
       // A repeated marker, or a transaction without records in this partition.
       return Optional.empty();
@@ -462,12 +462,6 @@ public final class ProducerState {
     return producers.get(producerId).mayHaveBatchIn(fromOffset, toOffset);
   }
 
-  /** Whether the log has had a marker of a known producer. */
-  public boolean hasSeenMarker() {
-    return producers.values().stream()
-        .anyMatch(producer -> producer.coordinatorEpoch != ProducerEntry.NO_COORDINATOR_EPOCH);
-  }
-
   /** All known producers. */
   public List<ActiveProducer> describe() {
     return producers.entrySet().stream()
@@ -486,7 +480,7 @@ public final class ProducerState {
         producer.epoch,
         producer.lastSequence(),
         producer.lastTimestampMs,
-        Math.max(producer.coordinatorEpoch, ProducerEntry.NO_COORDINATOR_EPOCH),
+        producer.coordinatorEpoch,
         producer.transactionFirstOffset);
   }
 

@@ -1,7 +1,6 @@
 package io.gofka.log.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -240,20 +239,6 @@ class ProducerTransactionsTest {
     assertEquals(ErrorCode.TRANSACTION_COORDINATOR_FENCED, markerRefusal(0, 4, SAME_EPOCH));
     assertEquals(ErrorCode.TRANSACTION_COORDINATOR_FENCED, markerRefusal(1, 4, BUMPED_EPOCH));
     end(marker(EndTxnMarker.Type.COMMIT, 7, 1, 6), BUMPED_EPOCH);
-  }
-
-  @Test
-  void markerWithoutACoordinatorEpochCountsAsSeenAndFencesNoOtherMarker() {
-    append(data(7, 0, 0));
-    assertFalse(state.hasSeenMarker());
-
-    end(marker(EndTxnMarker.Type.ABORT, 7, 0, -1), SAME_EPOCH);
-    state = ProducerState.decode(state.encode(), NOW, memory).orElseThrow();
-
-    assertTrue(state.hasSeenMarker());
-    assertEquals(-1, state.describe(7).orElseThrow().coordinatorEpoch());
-    end(marker(EndTxnMarker.Type.ABORT, 7, 0, -1), SAME_EPOCH);
-    assertTrue(state.hasSeenMarker());
   }
 
   @Test

@@ -192,10 +192,13 @@ public final class ShardFixture {
     change(image.topicsById().get(partition.topicId()), settings);
   }
 
+  /** As if a bucket had confirmed the pointer's records, with no transaction open at their end. */
   void tier(TopicIdPartition partition, TierPointer pointer) {
     ClusterImage before = image;
     image = Images.tiered(image, partition, Optional.of(pointer));
     shard.onChange(ImageDifference.between(before, image));
+    log(partition).tier().setNeedsConfirmations(true);
+    log(partition).tier().confirm(pointer, pointer.endOffset(), Long.MAX_VALUE);
   }
 
   public void delete(TopicIdPartition partition) {

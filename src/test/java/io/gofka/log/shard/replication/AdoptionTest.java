@@ -407,6 +407,11 @@ class AdoptionTest {
       tiered.cluster.cut(1, 2);
       tiered.appendPlain(5);
       tiered.upload(4);
+      var tier = tiered.log(1).tier(); // Only the bucket can tell that no transaction is open.
+      tier.setNeedsConfirmations(true);
+      tier.confirm(tier.pointer().orElseThrow(), 4, Long.MAX_VALUE);
+      tiered.cluster.broker(1).shard().tidy();
+      tiered.cluster.settle();
       assertEquals(List.of(4L, 11L), tiered.local(1));
 
       tiered.cluster.broker(1).losePower(new Random(seed));
@@ -437,6 +442,25 @@ class AdoptionTest {
     tiered.upload(9);
     tiered.cluster.broker(1).shard().tidy();
     assertEquals(List.of(9L, 10L), tiered.local(1));
+  }
+
+  @Test
+  void transactionOfAnExpiredProducerHoldsItsRecordsWithoutABucket() throws IOException {
+    stop();
+    tiered = new TieredShards();
+    tiered.cluster.configure(
+        TieredShards.TOPIC, Map.of("internal.segment.bytes", "100", "local.retention.bytes", "1"));
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.appendPlain(3);
+    tiered.end(PRODUCER, ABORT);
+    tiered.appendPlain(5);
+    tiered.upload(4);
+
+    tiered.log(1).producers().expire(Long.MAX_VALUE, 1);
+    tiered.cluster.broker(1).shard().tidy();
+
+    assertEquals(0, tiered.log(1).producers().size(), "producers");
+    assertEquals(List.of(0L, 10L), tiered.local(1));
   }
 
   @Test

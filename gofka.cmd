@@ -59,7 +59,7 @@ set "_options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-UsePerf
 set _own=%GOFKA_OPTS%
 if "%_word%"=="demo" set "_options=-XX:TieredStopAtLevel=1"
 rem These may run long enough for the second compiler to pay.
-for %%c in (produce consume perf) do if "%_word%"=="%%c" set "_options="
+for %%c in (produce consume perf dashboard) do if "%_word%"=="%%c" set "_options="
 if not "%_word%"=="server" goto chosen
 set "_options=-XX:+ExitOnOutOfMemoryError -XX:InlineSmallCode=500 -XX:FreqInlineSize=100"
 set "_collector="

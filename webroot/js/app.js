@@ -3,7 +3,9 @@ import { here, target, url } from './address.js';
 import { drawRail } from './shell.js';
 import { events } from './feed.js';
 import { health, loading, note, sentences, toast } from './parts.js';
+import { rightsKnown } from './rights.js';
 import { html, render } from '/lib/lit-html/lit-html.js';
+import { gap, gapOfForm, isOptionalForm } from './gaps.js';
 
 /**
  * Pages by the pattern of their path. A module has `title` and `open(main, { params, query })`, which
@@ -37,6 +39,9 @@ const pages = [
  */
 const forms = ['create', 'send', 'resend', 'letters', 'export', 'delete', 'reset', 'producer', 'group', 'move', 'remove', 'user', 'revoke', 'member', 'register', 'registry', 'unregister'];
 
+/** Pages that a dashboard may lack; each has the name of its feature. */
+const optional = ['flow', 'raft', 'chaos', 'schemas'];
+
 /** Nothing is drawn in the place of a page that comes this fast. */
 const PATIENCE_MS = 300;
 
@@ -63,7 +68,9 @@ async function show() {
     return;
   }
   const main = replaceMain();
-  const page = await import(`./pages/${name}.js`).catch(() => import('./pages/missing.js'));
+  if (optional.includes(name)) await rightsKnown;
+  const module = optional.includes(name) && gap(name) ? 'unavailable' : name;
+  const page = await import(`./pages/${module}.js`).catch(() => import('./pages/missing.js'));
   if (number !== shows) return; // Somebody has gone on to another page.
   const first = open.name === undefined;
   open.close();
@@ -143,6 +150,8 @@ async function showForm() {
   const [name, query] = location.hash.slice(1).split('?');
   if (!forms.includes(name)) return;
   try {
+    if (isOptionalForm(name)) await rightsKnown;
+    if (gapOfForm(name)) throw new Error(gapOfForm(name).why);
     (await import(`./forms/${name}.js`)).open(queryOf(query));
   } catch (cause) {
     toast(`The form did not open. ${cause.message}`);

@@ -5,6 +5,7 @@
 import { url } from './address.js';
 import { NumberedState } from './changes.js';
 import { leaveIfLoggedOut } from './session.js';
+import { noteGaps } from './gaps.js';
 
 const PING_MS = 1_000;
 const RETRY_MS = 1_000;
@@ -194,6 +195,7 @@ function refresh(view) {
 }
 
 function show(view) {
+  noteGaps(view.numbered.state);
   for (const watcher of view.watchers) {
     if (live.paused && watcher.drawn && !watcher.always) {
       live.waiting++;

@@ -69,6 +69,7 @@ function sentences(text) {
  * - `send(values)`: carries it out; a promise. What it fails with is shown in the well.
  * - `close()`, optional: the form was closed.
  * - `focus`, optional: name of the control to begin with.
+ * - `onlyReads`, optional: true when the form reads records and changes nothing.
  * - `breaks`, optional: true when the button breaks something on purpose.
  *
  * Returns a function that draws the form again, after something outside has changed.
@@ -86,7 +87,7 @@ export function openForm(form) {
   function draw() {
     if (place.current !== form) return undefined;
     const now = values();
-    const said = rights.commands ? form.say(now) : { ...form.say(now), bad: `Nothing can be changed from here. ${rights.remedy}`, hard: true };
+    const said = (form.onlyReads ? rights.records : rights.commands) ? form.say(now) : { ...form.say(now), bad: `Nothing can be changed from here. ${rights.remedy}`, hard: true };
     const bad = failed || said.failed || ((tried || said.hard) && said.bad) || '';
     render(html`<form novalidate @input=${changed} @submit=${submit}>
       <header><h2 class=${hasLongName(form.title) ? 'long' : nothing}>${form.title}</h2><button class="btn bare tiny push" type="button" @click=${closeForm}>Close <kbd>Esc</kbd></button></header>

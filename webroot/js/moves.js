@@ -2,6 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, watch } from './feed.js';
 import { count, plural } from './format.js';
+import { gap } from './gaps.js';
 import { meter, note, sentences, state as stateWord, toast } from './parts.js';
 import { withQuery } from './topic.js';
 
@@ -20,7 +21,7 @@ export class Moves {
   /** `draw` is called when something has changed. Users who may not see the whole cluster see nothing. */
   constructor(draw) {
     this.#draw = draw;
-    this.close = watch('moves', {}, state => { this.#state = state; draw(); }, () => {});
+    this.close = gap('moves') ? () => {} : watch('moves', {}, state => { this.#state = state; draw(); }, () => {});
   }
 
   panel() {

@@ -1,6 +1,7 @@
 // Ctrl K: jump to a page, topic, group, node or action.
 import { html, render } from '/lib/lit-html/lit-html.js';
 import { call } from './feed.js';
+import { gap, gapOfForm } from './gaps.js';
 
 const pages = [
   ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Schemas', '/schemas'], ['Groups', '/groups'],
@@ -23,8 +24,9 @@ const wanted = () => typed.trim().toLowerCase();
 const hasTypedText = place => place.name.toLowerCase().includes(wanted());
 
 const matches = () => {
-  const own = [...pages, ...actions].filter(hasTypedText);
-  return wanted() ? [...found, ...own] : [...pages, ...found, ...actions];
+  const offered = actions.filter(({ path }) => !(path === '/chaos' ? gap('chaos') : gapOfForm(/#(\w+)/.exec(path)?.[1])));
+  const own = [...pages, ...offered].filter(hasTypedText);
+  return wanted() ? [...found, ...own] : [...pages, ...found, ...offered];
 };
 
 function draw() {

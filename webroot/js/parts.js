@@ -3,6 +3,7 @@ import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { directive, Directive } from '/lib/lit-html/directive.js';
 import { now } from './feed.js';
 import { ago, clock, date, moment, zone } from './format.js';
+import { gap } from './gaps.js';
 import { addressOfTransaction } from './transaction.js';
 
 const icons = {
@@ -27,11 +28,12 @@ const icons = {
 };
 export const icon = name => html`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">${icons[name]}</svg>`;
 
-/** Shape and colour for the levels of health: ok, warn, bad, and fault (made on purpose). */
+/** Shape and colour for the levels of health: ok, unknown, warn, bad, and fault (made on purpose). */
 const glyphs = {
   ok: svg`<circle cx="12" cy="12" r="11" fill="currentColor"/><path d="m7 12.5 3.5 3.5L17 9" fill="none" stroke="var(--page)" stroke-width="2.4" stroke-linecap="round" stroke-linejoin="round"/>`,
   warn: svg`<path d="M12 1.5 23.5 22H.5z" fill="currentColor"/><path d="M12 9v6M12 18.2v.1" stroke="var(--page)" stroke-width="2.4" stroke-linecap="round"/>`,
   bad: svg`<path d="M12 .8 23.2 12 12 23.2.8 12z" fill="currentColor"/><path d="m8.8 8.8 6.4 6.4M15.2 8.8l-6.4 6.4" stroke="var(--page)" stroke-width="2.4" stroke-linecap="round"/>`,
+  unknown: svg`<g fill="none" stroke="var(--ink-3)" stroke-width="2.4" stroke-linecap="round"><circle cx="12" cy="12" r="10"/><path d="M9 9.5a3 3 0 1 1 4.5 2.6c-1 .6-1.5 1-1.5 1.7M12 17.2v.1"/></g>`,
   fault: svg`<path d="M20.9 6.2A10.3 10.3 0 1 0 22.3 12" fill="none" stroke="currentColor" stroke-width="3.2" stroke-dasharray="5 2.6"/><path d="M13.2 6 9 12.6h5.6L10.6 19" fill="none" stroke="currentColor" stroke-width="2.4"/>`,
 };
 
@@ -90,6 +92,12 @@ export const manual = (section, text = 'Read the manual') =>
 
 /** What did not happen (bold), why, and the next step. `kind` is bad or warn. */
 export const note = (kind, what, why = '', button = nothing) => html`<p class="note ${kind}" role="alert"><span><b>${what}</b> ${why}</span>${button}</p>`;
+
+const partNames = { quorum: 'Controllers', offsets: 'Offsets', sizes: 'Sizes', groups: 'Groups', transactions: 'Transactions', settings: 'Settings', acls: 'ACLs', users: 'SCRAM users', quotas: 'Quotas' };
+const gapWords = { partial: 'are incomplete', failed: 'are missing or outdated', forbidden: 'are hidden', unsupported: 'are unknown' };
+
+/** Why these parts of a page are missing. A part whose first answer is on its way gets no note. */
+export const gapNotes = (...parts) => parts.filter(part => gapWords[gap(part)?.kind]).map(part => html`<p class="note ${gap(part).kind === 'failed' ? 'warn' : 'lacks'}" data-gap=${part}><span><b>${partNames[part]} ${gapWords[gap(part).kind]}.</b> ${gap(part).why}</span></p>`);
 
 /** “12 new”, while rows of a table are held (see steady.js); lets them in. */
 export const newRows = (rows, draw) => rows.waiting ? html`<button class="chip" type="button" @click=${() => { rows.release(); draw(); }}>${rows.waiting} new</button>` : nothing;

@@ -3,6 +3,7 @@ import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { now } from './feed.js';
 import { ago, count, moment, plural, span } from './format.js';
+import { gap } from './gaps.js';
 import { timeAgo } from './parts.js';
 
 /** A shorter wait explains nothing. */
@@ -40,7 +41,7 @@ const folded = story => html`<details class="earlier"><summary><time>${since(sto
 /** The panel, from the group's history; nothing while the coordinator remembers no rebalance. */
 export function rebalances(history) {
   const latest = history?.underWay ?? history?.rebalances[0];
-  if (!latest) return nothing;
+  if (!latest) return gap('internals') ? html`<p class="quiet small">Only the page of a Gofka node tells why a group has rebalanced, and warns of unread partitions.</p>` : nothing;
   const earlier = history.rebalances.slice(history.underWay ? 0 : 1);
   return html`<section class="panel stories"><header><h2>${history.underWay ? 'Rebalance under way' : 'Last rebalance'}</h2><span class="quiet small push">${timeAgo(latest.began, ' ago')}</span></header>
     ${history.underWay ? underWay(latest) : finished(latest)}${repeat(earlier, story => `${story.began} ${story.epoch}`, folded)}</section>`;

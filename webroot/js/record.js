@@ -3,6 +3,7 @@ import { url } from './address.js';
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
 import { ago, count, moment, plural, size } from './format.js';
+import { gap } from './gaps.js';
 import { read, show } from './json.js';
 import { looks, messagesAt } from './messages/query.js';
 import { copy, note, sentences, state as stateWord, toast } from './parts.js';
@@ -153,7 +154,7 @@ export class RecordPanel {
 
   #readers(record, readers) {
     const all = Object.entries(readers ?? {}).sort(([a], [b]) => a.localeCompare(b));
-    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${plural(record.offset - offset, 'record')} before it`)}</li>`)}</ul>` : html`<p class="quiet">No group reads this partition.</p>`}</div>`;
+    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${plural(record.offset - offset, 'record')} before it`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
   }
 
   static failure = refused => html`<div class="pad">${note('bad', ...sentences(refused))}</div>`;

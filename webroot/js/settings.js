@@ -79,7 +79,7 @@ export class Settings {
     return html`<tr title=${one.about}><td>${title ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
       <td>${one.readOnly || one.mirrored ? html`<span class="fixed">${this.#text(one, one.value)}</span> <span class="small quiet">${one.readOnly ? 'read-only' : nothing}</span>` : html`<label class="field ${this.#draft.has(one.name) ? 'edited' : ''}">${this.#control(one, label)}</label>`}
         ${own && this.#kind === 'broker' ? html`<button class="btn bare tiny back" type="button" aria-label=${`Unset ${one.name}`} @click=${() => this.#edit(one, undefined)}>Unset</button>` : nothing}</td>
-      <td class="small quiet wide">${one.mirrored ? 'set by the mirror' : own && this.#kind === 'topic' ? html`default: ${readable(one.name, one.standard) || 'none'}<br>${source}
+      <td class="small quiet wide">${one.mirrored ? 'set by the mirror' : own && this.#kind === 'topic' ? html`default: ${one.standard === undefined ? 'unknown' : readable(one.name, one.standard) || 'none'}<br>${source}
         <button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Back to it</button>` : source}</td></tr>`;
   }
 

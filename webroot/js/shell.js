@@ -2,6 +2,7 @@
 import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { connection, events, live, pause, step, watch } from './feed.js';
 import { ago, count, moment, plural } from './format.js';
+import { gap, outage } from './gaps.js';
 import { icon } from './parts.js';
 import { openPalette } from './palette.js';
 import { logOut } from './session.js';
@@ -16,6 +17,8 @@ const links = [
   ['nodes', 'Nodes', '/nodes'], ['raft', 'Raft', '/raft'], ['security', 'Security', '/security'], ['doctor', 'Doctor', '/doctor'],
   ['chaos', 'Chaos', '/chaos'],
 ];
+/** Schemas stays in the rail without a registry, because its page says how to name one. */
+const isOffered = ([page]) => !['flow', 'raft', 'chaos'].includes(page) || !gap(page);
 /** Pages that belong to another one of the rail. */
 const within = { topic: 'topics', messages: 'topics' };
 
@@ -30,7 +33,11 @@ export const bootstrap = () => cluster.port ? `${cluster.host || location.hostna
 /** Seconds since the last news; 0 while there is some. */
 const silence = () => connection.live ? 0 : Math.round((Date.now() - connection.since) / 1000);
 
-const word = () => !connection.live ? `No news for ${ago(silence())}` : live.paused ? 'Paused' : 'Live';
+const word = () => !connection.live ? `No news for ${ago(silence())}` : outage() ? 'No news' : live.paused ? 'Paused' : gap('internals') ? 'Polling' : 'Live';
+
+const source = () => (gap('internals') ? bootstrap() : cluster.node ? `from ${cluster.node}` : '\u00a0');
+
+const isLost = () => !connection.live || Boolean(outage());
 
 function toggleTheme() {
   const root = document.documentElement;
@@ -46,11 +53,11 @@ export function drawRail(page = current) {
   render(html`
     <a class="brand" href="/" aria-label="Gofka, to the start page">${mark}Gofka</a>
     <button class="jump" type="button" @click=${openPalette}>Jump to… <kbd>Ctrl K</kbd></button>
-    <nav aria-label="Pages"><ul class="nav">${links.map(link => html`
-      <li data-nav=${link[0]}><a href=${link[2]} aria-current=${link[0] === shown ? 'page' : nothing}>${icon(link[0])}<span>${link[1]}</span>${cluster[link[0]] === undefined ? nothing : html`<span class="n">${count(cluster[link[0]])}</span>`}</a></li>`)}
+    <nav aria-label="Pages"><ul class="nav">${links.filter(isOffered).map(link => html`
+      <li data-nav=${link[0]}><a href=${link[2]} aria-current=${link[0] === shown ? 'page' : nothing}>${icon(link[0])}<span>${link[1]}</span>${cluster[link[0]] === undefined || gap(link[0]) ? nothing : html`<span class="n">${count(cluster[link[0]])}</span>`}</a></li>`)}
     </ul></nav>
-    <div class="feed ${!connection.live ? 'lost' : live.paused ? 'paused' : ''}">
-      <div><b><i class="pulse"></i><span class="word">${word()}</span></b><span class="where">${live.paused && live.waiting ? `${plural(live.waiting, 'change')} since then` : cluster.node ? `from ${cluster.node}` : '\u00a0'}</span></div>
+    <div class="feed ${isLost() ? 'lost' : live.paused ? 'paused' : ''}">
+      <div><b><i class="pulse"></i><span class="word">${word()}</span></b><span class="where">${live.paused && live.waiting ? `${plural(live.waiting, 'change')} since then` : source()}</span></div>
       ${cluster.user ? html`<div class="me"><span title=${cluster.user}>${cluster.user}</span><button class="btn bare tiny" type="button" @click=${logOut}>Log out</button></div>` : nothing}
       <div class="row">
         <button class="btn bare tiny narrow" type="button" aria-label="Jump to a page, topic, group, node or action" @click=${openPalette}>${icon('search')}</button>
@@ -67,12 +74,12 @@ export function drawRail(page = current) {
 const switchedOff = new Set();
 
 function drawLost() {
-  const lost = !connection.live;
+  const lost = isLost();
   document.body.classList.toggle('lost', lost);
   if (lost) {
-    document.body.style.setProperty('--ago', `", ${ago(silence())} ago"`);
+    document.body.style.setProperty('--ago', connection.live ? '", earlier"' : `", ${ago(silence())} ago"`);
     for (const place of document.querySelectorAll('main .nonews')) {
-      render(html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
+      render(connection.live ? html`<span class="said">No news from the cluster.</span> <span class="rest">${outage().why}</span>` : html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
         <span class="rest">This page shows how it was at ${moment(connection.since)}. Trying again every second.</span>`, place);
     }
     for (const button of document.querySelectorAll('main button.btn:not(:disabled, .bare, [data-offline])')) {
@@ -90,10 +97,10 @@ function drawLost() {
 let spokenAt = 0;
 
 function speak() {
-  const said = document.querySelector(connection.live ? 'main .told .said' : 'main .nonews .said')?.textContent.trim().replace(/\s+/g, ' ');
+  const said = document.querySelector(!isLost() ? 'main .told .said' : 'main .nonews .said')?.textContent.trim().replace(/\s+/g, ' ');
   const spoken = document.getElementById('spoken');
   // Seconds that go by are not news.
-  const same = said?.replace(/\d+/g, '') === spoken.textContent.replace(/\d+/g, '') && !connection.live;
+  const same = said?.replace(/\d+/g, '') === spoken.textContent.replace(/\d+/g, '') && isLost();
   if (!said || same || spoken.textContent === said || Date.now() - spokenAt < SPEAK_MS) return;
   spoken.textContent = said;
   spokenAt = Date.now();
@@ -101,7 +108,7 @@ function speak() {
 
 function second() {
   if (!connection.live || live.paused) drawRail();
-  if (!connection.live) drawLost();
+  drawLost();
   speak();
 }
 
@@ -114,4 +121,5 @@ setInterval(second, 1_000);
 watch('shell', {}, state => {
   cluster = state;
   drawRail();
+  drawLost();
 }, () => {}, { always: true });

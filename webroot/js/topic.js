@@ -1,6 +1,7 @@
 // What the pages about topics share.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { ago, NB, plural, short, span } from './format.js';
+import { gap } from './gaps.js';
 
 export const addressOf = (topic, rest = '') => `/topics/${encodeURIComponent(topic)}${rest}`;
 
@@ -23,6 +24,11 @@ export function withQuery(path, values) {
 
 /** The button that opens the form, unless only the cluster or a mirror writes to the topic. */
 export const sendButton = (name, { internal, mirror }, kind = '') => (internal || mirror ? nothing : html`<a class="btn ${kind}" href=${withQuery('#send', { topic: name })}>Send message</a>`);
+
+export const flowButton = name => (gap('flow') ? nothing : html`<a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>`);
+
+/** Why a topic may be missing. */
+export const whyMissing = () => (gap('internals') ? 'It was deleted, or never created, or your login may not describe it.' : 'It was deleted, or never created.');
 
 /** How far a mirrored topic is behind its source: 1.2 M records, 48 s behind. Empty when that isn't known. */
 export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' : records < 10_000 ? plural(records, 'record') : `${short(records)}${NB}records`, seconds === undefined ? '' : ago(seconds)].filter(Boolean).join(', ').replace(/.$/, '$& behind');

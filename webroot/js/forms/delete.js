@@ -5,6 +5,7 @@ import { go } from '../app.js';
 import { call } from '../feed.js';
 import { closeForm, field, openForm } from '../form.js';
 import { plural, size, span } from '../format.js';
+import { gap } from '../gaps.js';
 import { toast } from '../parts.js';
 
 /** What a restore from the bucket can bring back; nothing unless the cluster promises it. */
@@ -35,7 +36,7 @@ export function open({ topic = '' }) {
       return {
         go: name ? `Delete ${name}` : 'Delete topic',
         bad: !name ? 'No topic was deleted. Type its name first.' : typed === name ? '' : typed ? `${name} was not deleted. You typed “${typed}”.` : `${name} was not deleted. Type its name first.`,
-        text: what ? html`<b>${what.records ? `${plural(what.records, 'record')}, ${size(what.size)}${what.tiered ? ` on disk and ${what.tiered.bucketBytes === undefined ? 'an unknown amount' : size(what.tiered.bucketBytes)} in the bucket` : ''}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : what.tiered ? 'deleted' : 'gone for good'}` : 'It is empty'}.</b><br>${outlook(what)}<span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
+        text: what ? html`<b>${what.records === undefined || gap('offsets') ? 'All its records are deleted' : what.records ? `${plural(what.records, 'record')}, ${what.size === undefined ? 'of unknown size' : size(what.size)}${what.tiered ? ` on disk and ${what.tiered.bucketBytes === undefined ? 'an unknown amount' : size(what.tiered.bucketBytes)} in the bucket` : ''}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : what.tiered ? 'deleted' : 'gone for good'}` : 'It is empty'}.</b><br>${outlook(what)}<span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : gap('groups') ? 'Its readers are not known' : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
           : html`<b>All its records are gone for good.</b><br><span class="quiet">Producers that still write to it get errors.</span>`,
       };
     },

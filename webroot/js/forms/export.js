@@ -14,6 +14,7 @@ export function open({ topic, query }) {
 
   const draw = openForm({
     title: 'Export records',
+    onlyReads: true,
     fields: () => choice('format', 'Format', [['jsonl', 'JSON lines'], ['csv', 'CSV']], 'jsonl'),
     say: ({ format }) => ({
       go: run?.going ? 'Stop and save' : `Export as ${format === 'csv' ? 'CSV' : 'JSON lines'}`,

@@ -4,6 +4,7 @@ import { html } from '/lib/lit-html/lit-html.js';
 import { call } from '../feed.js';
 import { closeForm, field, openForm } from '../form.js';
 import { toast } from '../parts.js';
+import { gap } from '../gaps.js';
 
 export function open() {
   let known = [];
@@ -14,8 +15,8 @@ export function open() {
     say: ({ user, password }) => ({
       go: known.includes(user) ? `Change the password of ${user}` : user ? `Add ${user}` : 'Add user',
       bad: !user ? 'No user was added. It needs a name.' : !password ? `${user} was not added. It needs a password.` : '',
-      text: known.includes(user) ? `${user} exists and gets this password. Its sessions on this page end.`
-        : `${user || 'The user'} can log in with SCRAM, and on this page. What it may do is decided by the rules.`,
+      text: known.includes(user) ? `${user} exists and gets this password.${gap('internals') ? '' : ' Its sessions on this page end.'}`
+        : `${user || 'The user'} can log in with SCRAM${gap('internals') ? '' : ', and on this page'}. What it may do is decided by the rules.`,
     }),
     async send({ user, password }) {
       await call('user.set', { user, password });

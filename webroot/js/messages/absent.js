@@ -2,6 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { now } from '../feed.js';
 import { ago, count, plural } from '../format.js';
+import { gap } from '../gaps.js';
 import { empty, manual, note, sentences } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { sendButton } from '../topic.js';
@@ -25,7 +26,7 @@ const uncommitted = (name, query) => html`<a class="btn" href=${messagesAt(name,
 const holder = one => html`${one.mirrored ? `A transaction of the source` : html`<a href=${addressOfTransaction(one.id === undefined ? `producer:${one.producer}` : `id:${one.id}`)}>${one.id ?? `Producer ${one.producer}`}</a>`}
   has been open for ${ago((now() - one.began) / 1000)}, from offset ${count(one.offset)} of partition ${one.partition}. `;
 
-const holders = ({ transactions = [] }) => (transactions.length ? transactions.map(holder) : 'It began a moment ago, or has ended since. Search again to see.');
+const holders = ({ transactions = [] }) => (transactions.length ? transactions.map(holder) : gap('transactions')?.why ?? 'It began a moment ago, or has ended since. Search again to see.');
 const heldBack = ({ held }) => `An open transaction holds back ${held ? plural(held, 'record') : 'new records'}.`;
 
 /** What the list leaves out or has in addition, above it. `isEmpty`: {@link whyEmpty} is shown, too. */
@@ -55,7 +56,7 @@ export function whyEmpty(name, topic, query, found) {
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
   if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
   if (offline.length) return empty(withoutLeader(offline), `The list fills when a leader is elected; the page Doctor names the cause.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('troubleshooting#a-partition-has-no-leader')]);
-  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
+  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : topic.records === undefined ? '' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);
   return send('Send a first record.', 'From here, or from a terminal:');
 }

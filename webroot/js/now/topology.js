@@ -3,6 +3,7 @@ import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { chaos, remaining } from '../dock.js';
 import { now } from '../feed.js';
 import { ago, count, plural, size } from '../format.js';
+import { gap, isRestricted } from '../gaps.js';
 import { css, empty, manual, ring, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { openMenu } from '../menu.js';
@@ -50,7 +51,7 @@ function broker([id, node]) {
   const sum = out && !node.leads ? 'serves nothing' : `leads ${count(node.leads)}, follows ${count(node.follows)}`;
   return html`<div class="node ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu" aria-label="Broker ${id}, ${node.word}, ${sum}">
     <div class="top"><div><b>Broker ${id}</b><span class="small quiet addr">${address(node.address)}</span></div>${condition(node)}</div>
-    <div class="io">${rates(node, fault)}</div>
+    ${gap('internals') ? nothing : html`<div class="io">${rates(node, fault)}</div>`}
     ${Object.keys(node.topics).length ? html`<div class="map">${byName(node.topics).map(([name, topic]) => topicMap(name, topic))}</div>` : nothing}
     <div class="small quiet sum">${sum}</div>
   </div>`;
@@ -128,7 +129,7 @@ export function topology(view) {
     <div class="quorum" ${css({ '--n': Math.min(controllers.length, 5) || 1 })}>${controllers.map(one => controller(one, view.term))}</div>
     ${rows ? html`<div class="gap"></div>` : wires(controllers, brokers)}
     <div class="nodes ${rows ? 'slims' : ''}" ${css({ '--n': Math.min(brokers.length, MOST_IN_ROW) || 1 })}>${brokers.map(rows ? row : broker)}</div>
-    ${view.topics ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}
+    ${view.topics || isRestricted() ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}
     ${view.moreTopics && !rows ? html`<p class="small quiet more"><a href="/topics">${plural(view.moreTopics, 'more topic')}</a></p>` : nothing}
   </div>`;
 }

@@ -3,6 +3,7 @@ import { html, render, nothing, svg } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, events as feed, live, now, watch } from '../feed.js';
 import { ageToX, clock, count, moment as fullTime, plural, span, zone } from '../format.js';
+import { gap } from '../gaps.js';
 import { css, empty, health, linked, listedTime, manual, state } from '../parts.js';
 import { isHeld } from '../steady.js';
 
@@ -150,12 +151,12 @@ export function open(main, { query }) {
 
   function flow(picture) {
     const topic = picture.flow ?? {};
-    if (!topic.topic) return html`<p class="pad quiet">${picture.seen === false ? 'Nobody watched then, so the traffic is not known.' : 'No records were sent.'}</p>`;
+    if (!topic.topic) return html`<p class="pad quiet">${picture.seen === false ? 'Nobody watched then, so the traffic is not known.' : picture.records === undefined ? 'The traffic is not known.' : 'No records were sent.'}</p>`;
     return html`<div class="pad past"><p><b>${plural(topic.records, 'record')}</b> a second</p>
       <div class="axis">${[[0, 'now'], [1, '1 s'], [60, '1 min']].map(([seconds, text]) => html`<span ${css({ '--x': ageToX(seconds) })}>${text}</span>`)}</div>
       <div class="thin">${Object.entries(topic.partitions).map(([index, led]) => html`<div data-p=${index % 6}><span class="pn">${index}</span><i class=${led ? '' : 'lost'} title=${led ? 'has a leader' : 'has no leader'}></i></div>`)}
         <div class="under">${topic.groups.map(([name, behind]) => html`<i class="flag" title="${name}, ${span(behind / 1000)} behind" ${css({ '--x': ageToX(behind / 1000).toFixed(3) })}>${name[0].toUpperCase()}</i>`)}</div></div>
-      <p class="small quiet">${topic.more ? `${plural(topic.more, 'more partition')}. ` : ''}${topic.groups.length ? `${topic.groups.map(([name, behind]) => `${name} ${span(behind / 1000)}`).join(' · ')} behind` : 'Nobody reads it.'}</p></div>`;
+      <p class="small quiet">${topic.more ? `${plural(topic.more, 'more partition')}. ` : ''}${topic.groups.length ? `${topic.groups.map(([name, behind]) => `${name} ${span(behind / 1000)}`).join(' · ')} behind` : gap('groups') ? 'Its readers are not known.' : 'Nobody reads it.'}</p></div>`;
   }
 
   function row(event, current) {
@@ -168,12 +169,13 @@ export function open(main, { query }) {
     // Nothing moves under the pointer: new events wait until it has left the list.
     if (!isHeld(main.querySelector('#list')) || rows.length < shownRows.length || at !== undefined || !shownRows.length) shownRows = rows;
     const current = at === undefined ? undefined : shownRows.find(event => event.at <= at);
-    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('Nothing like that happened.', 'Choose “everything” and clear the text to see all events.') : empty('Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.', '', manual('dashboard#events'))}</li>`;
+    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('Nothing like that happened.', 'Choose “everything” and clear the text to see all events.') : empty(gap('internals') ? 'No event was seen yet.' : 'Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.', '', manual('dashboard#events'))}</li>`;
   }
 
   function sentence(picture, end) {
     if (at === undefined) {
       const last = Math.max(0, ...all().map(event => event.at));
+      if (gap('internals')) return health(picture.health?.level ?? 'unknown', last ? `No change was seen for ${span((end - last) / 1000)}.` : 'No change was seen yet.', 'Changes between two polls, or while no page is open, can be missing.');
       return health(picture.health?.level ?? 'ok', last ? `Nothing has changed for ${span((end - last) / 1000)}.` : 'Nothing has changed yet.', 'Drag the line back to see the cluster as it was.');
     }
     const { level, said, rest } = picture.health ?? { said: 'This moment is on its way.', rest: '' };

@@ -6,8 +6,9 @@ import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
+import { gap } from '../gaps.js';
 import { axis, brief, late, reachOf, sentence, spark, stretch } from '../lag.js';
-import { empty, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
+import { empty, gapNotes, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
 import { rebalances } from '../rebalances.js';
@@ -87,15 +88,17 @@ export function open(main, place) {
     }
   }
 
-  const page = () => html`<section class="hero">${!list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
+  const page = () => html`<section class="hero">${gap('groups') && !group?.group ? health(undefined, chosen ? `Nothing is known of ${brief(chosen)}.` : 'The groups are not known.', gap('groups').kind === 'pending' ? gap('groups').why : '')
+      : !list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
       : group?.group ? application.health() ?? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
+    ${gapNotes('groups', 'offsets')}
     ${isLong() && named && group?.group ? html`<p><a class="btn" href=${withQuery('/groups', { ...query, p: '', tasks: '', find: '' })}>Back to the list of ${count(list.found)}</a></p>` : listing()}
     ${group?.group && (named || !isLong()) ? details() : nothing}`;
 
   const listing = () => html`${isLong() || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter('q', 'page')}></label>
       <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show, page: '' }))}>${name}</button>`)}</span></div>` : nothing}
     <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
-      : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
+      : gap('groups') ? html`<p class="pad quiet">The brokers have listed no group.</p>` : empty('No group yet.', `${gap('chaos') ? 'Start' : 'Add one here, or start'} a consumer in a terminal:`, `kcat -b ${bootstrap()} -G my-group TOPIC`, html`${gap('chaos') ? nothing : html`<a class="btn" href="#group">Add group</a>`}${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
 
   const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}

@@ -11,7 +11,7 @@ import { formAt, isFiltered, isOldestFirst, isTail, messagesAt, queryIn, searchF
 import { css, health, listedTime, loading, note, partition, sentences } from '../parts.js';
 import { marked, RecordPanel } from '../record.js';
 import { isHeld, SteadyRows } from '../steady.js';
-import { kept, sendButton, tabs, trouble, withQuery } from '../topic.js';
+import { flowButton, kept, sendButton, tabs, trouble, whyMissing } from '../topic.js';
 
 export const title = 'Messages';
 
@@ -101,12 +101,12 @@ export function open(main, place) {
       return;
     }
     if (!topic.partitions) {
-      render(html`${health(undefined, `There is no topic ${name}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn" href="/topics">All topics</a></div>`, main);
+      render(html`${health(undefined, `There is no topic ${name}.`, whyMissing())}<div class="bar"><a class="btn" href="/topics">All topics</a></div>`, main);
       return;
     }
     render(html`
       <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
-        <div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${sendButton(name, topic, 'main')}</div></section>
+        <div class="bar actions">${flowButton(name)}${sendButton(name, topic, 'main')}</div></section>
       ${tabs(name, 'Messages')}
       ${searchForm(query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}
       ${failure ? note('bad', ...sentences(failure)) : nothing}

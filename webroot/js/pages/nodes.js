@@ -4,8 +4,9 @@ import { go, keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { now, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
+import { gap } from '../gaps.js';
 import { Moves, planning } from '../moves.js';
-import { css, health, loading, meter, note, state } from '../parts.js';
+import { css, gapNotes, health, loading, meter, note, state } from '../parts.js';
 import { setAsidePanel, setAsideSummary } from '../set-aside.js';
 import { Settings } from '../settings.js';
 
@@ -28,11 +29,14 @@ const kind = node => node.broker ? 0 : 1;
 const inOrder = nodes => Object.entries(nodes).sort(([, a], [, b]) => kind(a) - kind(b) || a.id - b.id);
 const used = (total, free) => 1 - free / total;
 
+/** For the figures that only a node's own report has. */
+const ifReported = markup => (gap('internals') ? nothing : markup);
+
 const row = chosen => ([name, node]) => html`<tr aria-selected=${name === chosen} @click=${event => event.target.closest('a') || go(pathOf(name))}>
-  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}${node.keptFolders ? html`<br>${state('warn', 'records set aside')}` : nothing}</td><td class="wider">${upFor(node)}</td>
-  <td class="wider">${node.heapMax ? html`${meter(node.heapUsed / node.heapMax)} ${size(node.heapUsed)}` : '–'}</td>
+  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}${node.keptFolders ? html`<br>${state('warn', 'records set aside')}` : nothing}</td>${ifReported(html`<td class="wider">${upFor(node)}</td>
+  <td class="wider">${node.heapMax ? html`${meter(node.heapUsed / node.heapMax)} ${size(node.heapUsed)}` : '–'}</td>`)}
   <td class="ax">${node.diskSize ? html`${meter(used(node.diskSize, node.diskFree), { long: true, warn: used(node.diskSize, node.diskFree) > SCARCE })} ${Math.round(100 * used(node.diskSize, node.diskFree))}${'\u00a0'}%` : '–'}</td>
-  <td class="num wide">${node.requests === undefined ? '–' : count(node.requests)}</td><td class="num wider">${node.connections === undefined ? '–' : count(node.connections)}</td></tr>`;
+  ${ifReported(html`<td class="num wide">${node.requests === undefined ? '–' : count(node.requests)}</td><td class="num wider">${node.connections === undefined ? '–' : count(node.connections)}</td>`)}</tr>`;
 
 /** From 0 to 1 s, logarithmic. */
 const along = ms => Math.min(1, Math.log10(1 + ms / 0.1) / Math.log10(1 + 1000 / 0.1));
@@ -68,9 +72,9 @@ const facts = (name, node) => html`<dl class="facts">
   ${fact('Role', role(node))}${fact('Name', name)}${fact('For clients', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('For nodes', node.peers)}
   ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process', node.pid && String(node.pid))}${fact('Up for', node.startedAt && upFor(node))}
   ${fact('Processors', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} in use`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
-  ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${size(disk.free)} of ${size(disk.size)} free`}</dd>`)}
-  ${node.broker ? fact('Set aside', setAsideSummary(node.setAside)) : nothing}
-  ${node.broker ? fact('Damage', damage(node.damage)) : nothing}
+  ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${disk.size ? `${size(disk.free)} of ${size(disk.size)} free` : 'free space unknown'}`}</dd>`)}
+  ${node.broker ? ifReported(fact('Set aside', setAsideSummary(node.setAside))) : nothing}
+  ${node.broker ? ifReported(fact('Damage', damage(node.damage))) : nothing}
   ${node.lost ? html`<dt>No news</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
 function connections(clients) {
@@ -95,8 +99,8 @@ function detail(name, node) {
   if (!node) return html`<section class="panel">${loading(6)}</section>`;
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
   return html`${setAsidePanel(node.id, node.setAside)}<div class="cols">
-      <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>
-      <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${node.broker || node.controller ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
+      <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">${gap('internals')?.why ?? 'The node does not answer.'}</p>`}</section>
+      <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;
@@ -134,9 +138,10 @@ export function open(main, { params, query }) {
     const nodes = inOrder(list.nodes);
     if (!chosen && nodes.length) choose(nodes[0][0]);
     render(html`<section class="hero">${health(undefined, list.said, list.rest)}
-        <div class="bar actions"><a class="btn" href=${planning('leaders')}>Elect preferred leaders</a><a class="btn" href=${planning('balance')}>Balance</a></div></section>
+        ${gap('moves') ? nothing : html`<div class="bar actions"><a class="btn" href=${planning('leaders')}>Elect preferred leaders</a><a class="btn" href=${planning('balance')}>Balance</a></div>`}</section>
+      ${gapNotes('quorum', 'sizes')}
       ${moves.panel()}
-      <section class="panel"><div class="scroll"><table class="glist nodelist"><thead><tr><th>Node</th><th>State</th><th class="wider">Up for</th><th class="wider">Heap</th><th class="ax">Disk</th><th class="num wide">Requests a second</th><th class="num wider">Connections</th></tr></thead>
+      <section class="panel"><div class="scroll"><table class="glist nodelist"><thead><tr><th>Node</th><th>State</th>${ifReported(html`<th class="wider">Up for</th><th class="wider">Heap</th>`)}<th class="ax">Disk</th>${ifReported(html`<th class="num wide">Requests a second</th><th class="num wider">Connections</th>`)}</tr></thead>
         <tbody>${nodes.map(row(chosen))}</tbody></table></div></section>
       ${chosen ? detail(chosen, node) : nothing}
       ${configuration()}`, main);

@@ -4,7 +4,8 @@ import { keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { watch } from '../feed.js';
 import { plural, span } from '../format.js';
-import { empty, happened, health, linked, manual, newRows, state } from '../parts.js';
+import { gap } from '../gaps.js';
+import { empty, gapNotes, happened, health, linked, manual, newRows, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { partitions } from '../now/partitions.js';
@@ -54,7 +55,8 @@ export function open(main, { query }) {
         ${health(level, linked(said, { group, topic }), html`${linked(rest, { group, topic })} ${view.health.manual ? manual(view.health.manual, 'What to do') : nothing}`)}
         <div class="bar actions"><a class="btn" href="#create">Create topic</a><a class="btn" href="#send">Send message</a>${chaos.allowed ? html`<a class="btn break" href="/chaos">Break something</a>` : nothing}</div>
       </section>
-      ${traffic(view.traffic)}
+      ${gapNotes('quorum', 'offsets', 'groups')}
+      ${gap('internals') ? nothing : traffic(view.traffic)}
       <div class="cols">
         <section class="panel">
           <header><h2>Cluster</h2><span class="quiet small">${view.partitions ? `${plural(view.partitions, 'partition')}${view.copies ? `, ${view.copies === 1 ? 'one replica' : `${view.copies} replicas`} each` : ''}` : nothing}</span>
@@ -64,11 +66,12 @@ export function open(main, { query }) {
         <div class="stack fit">
           <section class="panel"><header><h2>Furthest behind</h2><a class="push small quiet" href="/groups">All groups</a></header>
             ${groups.length ? html`<ul class="rows" id="behind">${groups.map(laggard)}</ul>`
-              : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', `kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
+              : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', `kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
           <section class="panel"><header><h2>What changed</h2>${newRows(steadyEvents, draw)}<a class="push small quiet" href="/events">All events</a></header>
             ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
         </div>
-      </div>`, main);
+      </div>
+      ${gap('internals') ? html`<p class="quiet small">${gap('internals').why} ${manual('dashboard#for-any-kafka-cluster')}</p>` : nothing}`, main);
   }
 
   const close = watch('now', {}, state => {

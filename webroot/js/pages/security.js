@@ -3,7 +3,8 @@ import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, size } from '../format.js';
-import { health, manual, state, toast } from '../parts.js';
+import { gap } from '../gaps.js';
+import { gapNotes, health, manual, state, toast } from '../parts.js';
 import { rights } from '../rights.js';
 
 export const title = 'Security';
@@ -40,7 +41,11 @@ function target({ kind, name, prefix }) {
 
 const said = rule => `${rule.allows ? 'may' : 'may not'} ${rule.operation === 'create' && rule.kind === 'cluster' ? 'create topics in' : verb(rule.operation)} ${target(rule)}${rule.host === '*' ? '' : ` from ${rule.host}`}`;
 
-function sentence({ openListeners, authorizer, userCount, users }) {
+function sentence({ openListeners, authorizer, userCount, ruleCount, users }) {
+  if (!openListeners) {
+    const rest = 'Super users, open listeners and logins other than SCRAM are not known here.';
+    return [authorizer === undefined ? 'The rules are not known.' : authorizer ? `The brokers enforce ${plural(ruleCount, 'rule')}.` : 'The brokers report no authorizer.', rest];
+  }
   const supers = users.filter(user => user.super).map(user => nameOf(user.principal));
   return [
     openListeners.length ? `Clients get in without a login at ${openListeners.join(', ')}.` : 'Nobody gets in without a login.',
@@ -71,6 +76,9 @@ export function open(main, { query }) {
 
   const people = () => view.users.filter(user => isUser(user.principal));
 
+  /** Only a node knows the super users and the user groups, on which the answer to “May ann …?” depends. */
+  const canAsk = () => view.authorizer && view.userGroups;
+
   /** Any name can be typed, because the cluster doesn't know the users of an identity provider. */
   function principalAsked() {
     if (wanted.who === undefined) return (people().find(one => !one.super) ?? people()[0])?.principal ?? '';
@@ -86,7 +94,7 @@ export function open(main, { query }) {
   }
 
   async function ask() {
-    const asked = view.authorizer && question(), number = ++asks;
+    const asked = canAsk() && question(), number = ++asks;
     const found = asked?.user ? await call('security.may', { ...asked, tokenGroups }).catch(refused => refused) : undefined;
     if (number !== asks) return;
     refusal = found instanceof Error ? found.message : undefined;
@@ -144,32 +152,33 @@ export function open(main, { query }) {
     <div class="answer" role="status">${answer ? answered() : refusal ? html`<p>${refusal}</p>` : nothing}</div>
     ${view.groupsClaim ? html`<label class="field tall"><span>Groups in the token, one on each line</span><textarea rows="2" autocomplete="off" autocapitalize="none" spellcheck="false" @input=${chooseTokenGroups}></textarea></label>` : nothing}</section>`;
 
-  const rules = user => user.super || !view.authorizer ? html`<li>may do everything</li>`
+  const rules = user => view.authorizer === undefined ? html`<li class="quiet">its rules are not known</li>` : user.super || !view.authorizer ? html`<li>may do everything</li>`
     : !user.rules.length ? html`<li class="quiet">has no rules${user.memberOf.length ? ' of its own' : ''}</li>`
     : html`${user.rules.map(rule => html`<li class="${rule.allows ? '' : 'not'} ${same(rule, answer?.rule) ? 'why' : ''}">${said(rule)}</li>`)}
       ${user.more ? html`<li class="quiet">and ${count(user.more)} more: see gofka acls</li>` : nothing}`;
 
-  const kindOf = ({ principal, logins }) => isGroup(principal) ? 'each member' : isUser(principal) ? logins.at(-1) ?? 'no password' : '';
+  const kindOf = ({ principal, logins }) => isGroup(principal) ? 'each member' : isUser(principal) ? logins.at(-1) ?? (view.openListeners ? 'no password' : '') : '';
 
   const row = user => html`<li class="user"><div><b>${nameOf(user.principal)}</b><span class="small">${kindOf(user)}</span></div>
     <ul>${rules(user)}${user.warnings.map(text => html`<li class="note warn">Warning: ${text}.</li>`)}
       ${user.memberOf.length ? html`<li class="quiet">is a member of ${listed(user.memberOf)}</li>` : nothing}</ul></li>`;
 
   function draw() {
-    const asked = view.authorizer && question();
+    const asked = canAsk() && question();
     render(html`<section class="hero">${health(undefined, ...sentence(view))}
         <div class="bar actions">${view.mayChange ? html`<a class="btn" href="#user">Add user</a><a class="btn" href="#revoke">Remove user</a>` : nothing}
-          ${view.mayChange && view.authorizer ? html`<a class="btn" href="#member">Change a user group</a>` : nothing}</div></section>
+          ${view.mayChange && canAsk() ? html`<a class="btn" href="#member">Change a user group</a>` : nothing}</div></section>
+      ${view.authorizer === false ? nothing : gapNotes('acls')}${gapNotes('users', 'quotas')}
       ${asked ? asking(asked) : nothing}
       <div class="cols">
-        <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${!view.authorizer ? 'no rules apply without authorizer.class.name'
-          : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
-          ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">There are no users. ${manual('security#users-and-passwords')}</p>`}
+        <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${view.authorizer === undefined ? '' : !view.authorizer ? 'no rules apply without authorizer.class.name'
+          : !canAsk() ? plural(view.ruleCount, 'rule') : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
+          ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">${view.openListeners ? 'There are no users.' : 'No user is known.'} ${manual('security#users-and-passwords')}</p>`}
           ${view.userCount > people().length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
         <section class="panel"><header><h2>Quotas</h2><span class="quiet small">at each broker</span></header>
-          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`Nobody has a limit. ${manual('security#quotas')}` : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
+          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`Nobody has a limit. ${manual('security#quotas')}` : gap('quotas') ? 'Not known.' : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
       </div>
-      ${view.authorizer ? userGroups(view) : nothing}`, main);
+      ${canAsk() ? userGroups(view) : nothing}`, main);
   }
 
   const stop = watch('security', {}, next => {

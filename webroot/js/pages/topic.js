@@ -2,11 +2,12 @@
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { call, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
+import { gap } from '../gaps.js';
 import { Moves, planning } from '../moves.js';
-import { css, empty, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
+import { css, empty, gapNotes, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
-import { addressOf, kept, mirrorLag, mirrorState, sendButton, tabs, trouble, withQuery } from '../topic.js';
+import { addressOf, flowButton, kept, mirrorLag, mirrorState, sendButton, tabs, trouble, whyMissing, withQuery } from '../topic.js';
 
 export const title = 'Topic';
 
@@ -46,17 +47,20 @@ export function open(main, place) {
   function draw() {
     if (failure) render(html`${health('bad', `${name} can’t be shown.`, failure)}<p><a class="btn" href=${addressOf(name)}>Show it from its first partition</a></p>`, main);
     else if (state?.partitions) render(page(), main);
-    else if (state) render(html`${health(undefined, `There is no topic ${name}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href=${`#create?name=${encodeURIComponent(name)}`}><span class="clip">Create ${name}</span></a><a class="btn" href="/topics">All topics</a></div>`, main);
+    else if (state) render(html`${health(undefined, `There is no topic ${name}.`, whyMissing())}<div class="bar"><a class="btn main" href=${`#create?name=${encodeURIComponent(name)}`}><span class="clip">Create ${name}</span></a><a class="btn" href="/topics">All topics</a></div>`, main);
   }
 
+  const isEmpty = () => state.records === 0 && !gap('offsets');
+
   const page = () => html`
-    <section class="hero">${sentence()}<div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${sendButton(name, state, 'main')}</div></section>
+    <section class="hero">${sentence()}<div class="bar actions">${flowButton(name)}${sendButton(name, state, 'main')}</div></section>
     ${tabs(name, 'Overview')}
+    ${gapNotes('offsets', 'sizes', 'groups')}
     ${moves.panel()}
     ${state.mirror ? mirror(state.mirror) : nothing}
     ${state.validation ? validation(state.validation) : nothing}
     ${state.tiered ? tiers(state.tiered) : nothing}
-    ${state.records === 0 && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>${manual('dashboard#send-records')}`)}</section>` : nothing}
+    ${isEmpty() && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>${gap('chaos') ? nothing : html`<a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`}${manual('dashboard#send-records')}`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
 
@@ -65,8 +69,8 @@ export function open(main, place) {
     if (wrong) return health(state.level, ...wrong);
     if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${mirrorState(state.mirror)}.`);
-    const rest = state.records === 0 ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
-      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}. Nobody writes now.`;
+    const rest = isEmpty() ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
+      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}.${state.rate === undefined || gap('offsets') ? '' : ' Nobody writes now.'}`;
     return health(undefined, name, rest);
   }
 
@@ -90,7 +94,7 @@ export function open(main, place) {
     const mean = (state.rate ?? 0) / state.partitions;
     const top = Math.max(mean * 1.5, ...state.order.map(p => state.rows[p].rate ?? 0)) * 1.08 || 1;
     return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span>${state.mirror ? html`<span class="push"></span>` : html`<button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button>`}
-      ${state.nodes ? html`<a class="btn tiny" href=${planning('replicas', { topic: name, replicas: state.replicas })}>Change replicas</a><a class="btn tiny" href=${planning('leaders', { topic: name })}>Elect leaders</a>` : nothing}</header>
+      ${state.nodes && !gap('moves') ? html`<a class="btn tiny" href=${planning('replicas', { topic: name, replicas: state.replicas })}>Change replicas</a><a class="btn tiny" href=${planning('leaders', { topic: name })}>Elect leaders</a>` : nothing}</header>
       ${asking === 'more' ? more() : nothing}
       <div class="scroll"><table class="glist dense ${state.tiered ? 'tiered' : ''}"><thead><tr>${(state.tiered ? tieredColumns : columns).map(([key, text, kind]) => html`<th class=${kind} aria-sort=${key !== undefined && (query.sort ?? '') === key ? (key ? 'descending' : 'ascending') : nothing}>${key === undefined ? text : html`<a href=${address({ sort: key })}>${text}</a>`}</th>`)}</tr></thead>
       <tbody>${state.order.map(p => row(p, state.rows[p], mean, top))}</tbody></table></div>
@@ -112,7 +116,7 @@ export function open(main, place) {
   const uses = () => html`<section class="panel"><header><h2>Who uses it</h2></header><ul class="rows uses">
       ${Object.entries(state.writers).sort((a, b) => b[1] - a[1]).map(([client, rate]) => html`<li><a class="use" href=${withQuery('/flow', { topic: name })}><b class="clip" title=${client}>${client}</b> writes <span>${count(rate)} a second</span></a></li>`)}
       ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b class="clip" title=${group}>${group}</b> reads <span title=${plural(records, 'record')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
-      ${Object.keys(state.writers).length + Object.keys(state.readers).length ? nothing : html`<li class="pad quiet">Nobody now.</li>`}</ul>
+      ${gap('internals') ? html`<li class="pad quiet">${state.readerCount ? '' : gap('groups') ? 'Its readers are not known. ' : 'No group reads it. '}Brokers don’t tell clients who writes.</li>` : Object.keys(state.writers).length + Object.keys(state.readers).length ? nothing : html`<li class="pad quiet">Nobody now.</li>`}</ul>
     ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar">${state.mirror ? nothing : html`<button class="btn tiny" type="button" @click=${() => ask('empty')}><span class="clip">Empty ${name} …</span></button>`}<a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}><span class="clip">Delete ${name} …</span></a></div>`}</div>`}</section>`;
 
   function ask(what) {

@@ -4,8 +4,9 @@ import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { watch } from '../feed.js';
 import { count, NB, plural, size } from '../format.js';
+import { gap, isRestricted } from '../gaps.js';
 import { Moves } from '../moves.js';
-import { css, empty, health, manual, state as stateWord } from '../parts.js';
+import { css, empty, gapNotes, health, manual, state as stateWord } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { addressOf, kept, mirrorLag, mirrorState, withQuery } from '../topic.js';
@@ -43,16 +44,19 @@ export function open(main, { query: asked }) {
   const page = () => html`
     <section class="hero">${sentence()}
       <div class="bar actions">${state.topics ? html`<a class="btn" href="#send">Send message</a>` : nothing}<a class="btn main" href="#create">Create topic</a></div></section>
+    ${gapNotes('offsets', 'sizes', 'settings', 'groups')}
     ${moves.panel()}
     ${state.topics > 10 || query.q ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>` : nothing}
     <section class="panel">${state.found ? list() : query.q ? empty(`No topic has “${query.q}” in its name.`, 'The list is filtered by name.', '', html`<a class="btn" href=${address({ q: '' })}>Show all topics</a>`)
-      : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
+      : isRestricted() ? empty('No topic is visible.', 'Your login needs Describe on a topic to see it.') : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
     ${state.pages > 1 ? pages() : nothing}
+    ${isRestricted() ? html`<p class="quiet small">The list has only the topics that your login may describe.</p>` : nothing}
     ${state.own ? html`<a class="btn bare tiny left" href=${address({ own: query.own ? '' : '1' })}>${query.own ? 'Hide' : 'Show'} the cluster’s own topics</a>` : nothing}`;
 
   function sentence() {
+    if (!state.topics && isRestricted()) return health(undefined, 'No topic is visible.');
     if (!state.topics) return health(undefined, 'No topic yet.', 'Records are kept in topics.');
-    const said = `${plural(state.topics, 'topic')} ${state.topics === 1 ? 'takes' : 'take'} ${state.rate ? `${plural(state.rate, 'record')} a second.` : 'no records now.'}`;
+    const said = state.rate === undefined || gap('offsets') ? `${plural(state.topics, 'topic')}.` : `${plural(state.topics, 'topic')} ${state.topics === 1 ? 'takes' : 'take'} ${state.rate ? `${plural(state.rate, 'record')} a second.` : 'no records now.'}`;
     const which = state.topics > 1 && html` <a href=${address({ sort: 'state' })}>Worst first</a>`;
     if (state.leaderless) return health('bad', `${state.leaderlessText} ${state.leaderless === 1 ? 'has' : 'have'} no leader.`, html`Nobody can read or write ${state.leaderless === 1 ? 'it' : 'them'}.${which || nothing}`);
     if (state.behind) return health('warn', said, html`${state.behindText} ${state.behind === 1 ? 'has' : 'have'} too few replicas in sync.${which || nothing}`);
@@ -87,7 +91,7 @@ export function open(main, { query: asked }) {
   const skyline = ({ bars = [], partitions }) => html`<div class="sky" role="img" aria-label=${plural(partitions, 'partition')} title=${plural(partitions, 'partition')}>${bars.map((share, p) => html`<i data-p=${p % 6} ${css({ '--x': Math.max(0.06, share) })}></i>`)}${partitions > bars.length
     ? html`<span class="small quiet">${bars.length ? '+' : ''}${count(partitions - bars.length)}</span>` : nothing}</div>`;
 
-  const readers = names => (names.length ? names.map((name, i) => html`${i ? ', ' : ''}${typeof name === 'number' ? `${name} more` : html`<a href=${`/groups/${encodeURIComponent(name)}`}>${name}</a>`}`) : html`<span class="quiet">nobody</span>`);
+  const readers = names => (names.length ? names.map((name, i) => html`${i ? ', ' : ''}${typeof name === 'number' ? `${name} more` : html`<a href=${`/groups/${encodeURIComponent(name)}`}>${name}</a>`}`) : html`<span class="quiet">${gap('groups') ? 'unknown' : 'nobody'}</span>`);
 
   const pages = () => html`<nav class="bar" aria-label="Pages of the list">
     <span class="quiet">${count((state.page - 1) * PAGE_ROWS + 1)} to ${count(Math.min(state.page * PAGE_ROWS, state.found))} of ${count(state.found)}</span>

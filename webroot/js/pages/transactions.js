@@ -5,8 +5,9 @@ import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go } from '../app.js';
 import { call, now, watch } from '../feed.js';
 import { count, plural, span } from '../format.js';
+import { gap } from '../gaps.js';
 import { axis, stretch } from '../lag.js';
-import { empty, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
+import { empty, gapNotes, health, manual, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
@@ -35,10 +36,15 @@ export function open(main, place) {
     else if (view?.known) render(page(), main);
   }
 
+  /** A list with a gap can show that a transaction hangs, but not that none does. */
+  const headline = () => (!gap('transactions') || view.hanging ? sentence(view, now())
+    : ['It is not known whether a transaction hangs.', gap('transactions').kind === 'pending' ? gap('transactions').why : '']);
+
   function page() {
     const key = chosen ?? view.order[0], one = view.rows[key];
-    return html`<section class="hero">${health(undefined, ...sentence(view, now()))}</section>
-      ${view.silent.length ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
+    return html`<section class="hero">${health(undefined, ...headline())}</section>
+      ${gapNotes('transactions')}
+      ${view.silent.length && !gap('transactions') ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
       <section class="panel">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', `kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
       <div class="cols"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
         <div class="stack">${one ? endIt(one, key) : nothing}</div></div>`;
@@ -59,13 +65,13 @@ export function open(main, place) {
   function readers(groups) {
     const named = word => Object.keys(groups).filter(name => groups[name] === word).sort().map((name, i) => html`${i ? ', ' : ''}<a href=${`/groups/${encodeURIComponent(name)}`}>${name}</a>`);
     const [waits, idle, passed] = ['waits', 'idle', 'passed'].map(named);
-    if (!Object.keys(groups).length) return 'Consumers that read only committed records stop at its first record. No group has committed an offset in these partitions.';
+    if (!Object.keys(groups).length) return `Consumers that read only committed records stop at its first record.${gap('groups') ? '' : ' No group has committed an offset in these partitions.'}`;
     return html`Groups that read only committed records stop at its first record.
       ${waits.length ? html`${waits} ${waits.length === 1 ? 'has' : 'have'} not got past it. ` : nothing}${idle.length ? html`${idle} will come to it after a start. ` : nothing}${passed.length ? html`${passed} ${passed.length === 1 ? 'reads open records too and goes' : 'read open records too and go'} on.` : nothing}`;
   }
 
   const gone = () => html`<section class="panel"><header><h2 class="name">${chosen.replace(/^(id|producer):/, (all, kind) => (kind === 'id' ? '' : 'Producer '))}</h2></header>
-    <p class="pad quiet" id="wait">${view.checking ? 'Looking for its transaction.' : 'It has no open transaction, and holds nothing back.'}</p></section>`;
+    <p class="pad quiet" id="wait">${view.checking ? 'Looking for its transaction.' : gap('transactions') ? 'No transaction of it is known.' : 'It has no open transaction, and holds nothing back.'}</p></section>`;
 
   const ended = () => html`<section class="panel"><header><h2>Just ended</h2></header><div class="scroll"><table class="glist dense plain"><tbody id="ended">${view.ended.map(one => html`<tr><td class="name" title=${one.id}>${one.id}</td>
     <td>${stateWord(...endings[one.outcome] ?? ['info', one.outcome])}</td><td class="num">${plural(one.partitions, 'partition')}</td><td class="num wide">${one.began < 0 ? '' : `in ${span((one.at - one.began) / 1000)}`}</td></tr>`)}</tbody></table></div></section>`;

@@ -42,7 +42,7 @@ export class StreamsApp {
     this.#group = group;
     this.#stop();
     if (ofKafka) this.#watch('streams.topology', { group });
-    else if (group) this.#watch(rights.commands ? 'streams.problems' : 'streams', { group, page });
+    else if (group) this.#watch(rights.records ? 'streams.problems' : 'streams', { group, page });
   }
 
   /** Why a task is stuck may quote a record. Where the page may show none, the view without problems is left. */

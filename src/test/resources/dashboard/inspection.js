@@ -11,6 +11,9 @@ const BOXES = '.panel, dialog, .rail, .node, .ctl, .end, .btn, .field, .say, td,
 /** What a page says in its sentence when its address names something that is not there. */
 const NOT_THERE = /There is no (?!topic yet)|can’t be shown/;
 
+/** The path in front of all addresses, such as the token of gofka dashboard. */
+const BASE = document.querySelector('link[rel=icon]').getAttribute('href').replace('/mark.svg', '');
+
 // ---- waiting: a page is drawn when the node has answered all that it has asked ---------------------
 
 const unanswered = new Set(), sockets = new WeakSet(), send = WebSocket.prototype.send;
@@ -43,7 +46,7 @@ async function drawn(isThere) {
 }
 
 /** Pauses or resumes live updates and the animation of Flow. */
-const pause = async on => (await import('/js/feed.js')).pause(on);
+const pause = async on => (await import(`${BASE}/js/feed.js`)).pause(on);
 
 // ---- links -----------------------------------------------------------------------------------------
 
@@ -52,7 +55,7 @@ async function follow(address) {
   const url = new URL(address, location.href);
   await closeDialog();
   refusals = [];
-  await (await import('/js/app.js')).go(url.pathname + url.search + url.hash);
+  await (await import(`${BASE}/js/app.js`)).go(url.pathname + url.search + url.hash);
   if (!await drawn(() => refusals.length || (sentence() && (!url.hash || modal())))) return url.hash ? 'no dialog opens' : 'nothing is drawn';
   if (refusals.length) return refusals[0];
   if (NOT_THERE.test(sentence())) return sentence();
@@ -79,7 +82,7 @@ const isFile = link => link.hasAttribute('download') || link.target || link.data
 const anchors = () => [...document.querySelectorAll('a[href]:not(.skip)')].filter(link => link.origin === location.origin);
 
 /** The addresses of the links that the page handles itself. LinksTest checks the links inside the manual. */
-const links = () => [...new Set(anchors().filter(link => !isFile(link) && !link.closest('.manual')).map(link => link.pathname + link.search + link.hash))];
+const links = () => [...new Set(anchors().filter(link => !isFile(link) && !link.closest('.manual')).map(link => link.pathname.slice(BASE.length) + link.search + link.hash))];
 
 /** The other links, as far as the node does not answer them. */
 async function deadFiles() {

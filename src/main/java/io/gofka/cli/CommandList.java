@@ -16,6 +16,7 @@ import io.gofka.cli.clusterfile.ExportCommand;
 import io.gofka.cli.completion.CompletionCommand;
 import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
+import io.gofka.cli.dashboard.DashboardCommand;
 import io.gofka.cli.demo.DemoCommand;
 import io.gofka.cli.doctor.DoctorCommand;
 import io.gofka.cli.group.GroupsCommand;
@@ -73,6 +74,7 @@ enum CommandList {
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),
+  DASHBOARD(DashboardCommand.class, DashboardCommand.SUMMARY),
   DOCTOR(DoctorCommand.class, DoctorCommand.SUMMARY),
   METADATA(MetadataCommand.class, MetadataCommand.SUMMARY),
   SET_ASIDE(SetAsideCommand.class, SetAsideCommand.SUMMARY),

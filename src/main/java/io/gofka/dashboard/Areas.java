@@ -17,8 +17,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** All areas. */
-final class Areas {
+public final class Areas {
   private Areas() {}
+
+  /** The areas that need only a client and a {@link io.gofka.dashboard.cluster.Cluster}. */
+  public static List<Area> withoutNode(DashboardContext context) {
+    return List.of(
+        new NowArea(context),
+        new NodeArea(context),
+        new EventArea(context),
+        new TopicArea(context),
+        new MessageArea(context),
+        new SchemaArea(context),
+        new GroupArea(context),
+        new TransactionArea(context),
+        new SecurityArea(context),
+        new DoctorArea(context));
+  }
 
   static List<Area> create(DashboardContext context, Extension extension) {
     List<Area> own =

@@ -13,6 +13,7 @@
  *   <li>{@code web}: the HTTP server's part: files, bridge, and who may use them.
  *   <li>{@code login}: who sends a request.
  *   <li>{@code registry}: who may use the schema registry.
+ *   <li>{@code standalone}: the same page outside a node, for {@code gofka dashboard}.
  *   <li>{@code area}: one package for each subject, such as topics, with its views, calls and
  *       report sources; each has one {@link io.gofka.dashboard.Area}.
  * </ul>

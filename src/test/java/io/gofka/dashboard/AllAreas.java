@@ -4,7 +4,7 @@ import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.cluster.TestCluster;
-import io.gofka.dashboard.login.TestLogins;
+import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ public final class AllAreas {
             caller -> {
               throw new IllegalStateException("no registry");
             },
-            TestLogins.none(),
+            LoginsShell.none(),
             chaos::onPurpose),
         chaos);
   }

@@ -32,4 +32,9 @@ public record Call(
   public Call {
     fields = List.copyOf(fields);
   }
+
+  /** The same call with another answer. */
+  public Call answering(Function<Arguments, Future<JsonObject>> other) {
+    return new Call(name, method, path, access, permission, summary, fields, other);
+  }
 }

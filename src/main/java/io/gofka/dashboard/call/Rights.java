@@ -3,17 +3,27 @@ package io.gofka.dashboard.call;
 /**
  * What those who can open the page may do.
  *
- * @param commands whether they may see the content of records and change something
+ * @param records whether they may see the content of records
+ * @param commands whether they may change something
+ * @param remedy why something isn't allowed, and what to do about it
  */
-public record Rights(boolean commands) {
-  /** Why something isn't allowed, and what to do about it. */
-  public static final String REMEDY =
+public record Rights(boolean records, boolean commands, String remedy) {
+  private static final String NODE_REMEDY =
       "This page only shows figures: http.address is open to other machines, or http.commands is"
           + " false. To allow everything to everybody who can open the page, set http.commands:"
           + " true in the configuration of this node and restart it.";
 
+  /** The rights at a node, where {@code http.commands} also decides about records. */
+  public Rights(boolean commands) {
+    this(commands, commands, NODE_REMEDY);
+  }
+
   public boolean allows(Access access) {
-    return commands || access == Access.FIGURES;
+    return switch (access) {
+      case FIGURES -> true;
+      case RECORDS -> records;
+      case COMMAND -> commands;
+    };
   }
 
   /**
@@ -22,7 +32,7 @@ public record Rights(boolean commands) {
    */
   public void require(Access access, String what) {
     if (!allows(access)) {
-      throw new Refused(Refused.Kind.FORBIDDEN, what + " is not allowed here. " + REMEDY);
+      throw new Refused(Refused.Kind.FORBIDDEN, what + " is not allowed here. " + remedy);
     }
   }
 }

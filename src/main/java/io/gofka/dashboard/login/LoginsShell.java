@@ -8,7 +8,9 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.sso.SingleSignOnShell;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.platform.security.sasl.BearerMessage;
 import io.gofka.platform.security.sasl.LoginResult;
@@ -89,6 +91,20 @@ public final class LoginsShell {
     this.audit = audit;
     this.clock = clock;
     this.sessions = new Sessions(rule::credentials);
+  }
+
+  /** For a page that needs no login. */
+  public static LoginsShell none() {
+    return new LoginsShell(
+        new LoginRule(
+            BrokerConfig.DEFAULTS, "node", true, Optional.empty(), () -> ClusterImage.EMPTY),
+        false,
+        Permissions.ALL,
+        check -> Future.failedFuture("no password is checked"),
+        step -> Future.failedFuture("no token is checked"),
+        Optional.empty(),
+        new AuditLog((delayMs, action) -> {}),
+        Clock.SYSTEM);
   }
 
   public LoginRule rule() {

@@ -13,7 +13,6 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
-import io.gofka.dashboard.login.TestLogins;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -43,7 +42,7 @@ final class TestSite implements AutoCloseable {
   private final HttpServer server;
 
   TestSite(boolean commands) {
-    this(commands, TestLogins.none());
+    this(commands, LoginsShell.none());
   }
 
   TestSite(boolean commands, LoginsShell logins) {

@@ -16,6 +16,7 @@ import io.gofka.dashboard.feed.ViewType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** What has happened in the cluster, and how it looked at any moment of the last minutes. */
@@ -40,9 +41,10 @@ public final class EventArea implements Area {
   /** Only while somebody looks: what it costs is spent then anyway. */
   private void remember() {
     long nowMs = cluster.nowMs();
-    long rate = Picture.records(cluster.nodes().values());
-    records.add(nowMs, rate);
-    moments.add(nowMs, Picture.of(picture.show(), rate, BusiestTopic.of(cluster, lags)));
+    OptionalLong rate = Picture.records(cluster);
+    rate.ifPresent(known -> records.add(nowMs, known));
+    JsonObject flow = rate.isPresent() ? BusiestTopic.of(cluster, lags) : new JsonObject();
+    moments.add(nowMs, Picture.of(picture.show(), rate, flow));
   }
 
   @Override
@@ -101,7 +103,7 @@ public final class EventArea implements Area {
               Cluster past = new PastCluster(cluster, atMs);
               return Picture.of(
                       NowArea.picture(past, onPurpose, new GroupLags(past)).show(),
-                      0,
+                      OptionalLong.of(0),
                       new JsonObject())
                   .put("seen", false);
             });

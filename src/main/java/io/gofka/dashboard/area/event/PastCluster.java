@@ -5,6 +5,7 @@ import io.gofka.common.Role;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.Section;
@@ -61,6 +62,12 @@ final class PastCluster implements Cluster {
   @Override
   public ClusterImage image() {
     return image;
+  }
+
+  /** The image of that time may lack the controllers; a later outage doesn't outdate it. */
+  @Override
+  public Optional<Gap> gap(Gap.Part part) {
+    return part == Gap.Part.METADATA ? Optional.empty() : now.gap(part);
   }
 
   @Override

@@ -1,10 +1,14 @@
 package io.gofka.dashboard.area.event;
 
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.dashboard.report.ReportedTraffic;
+import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonObject;
-import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What is kept of a moment. */
 final class Picture {
@@ -19,13 +23,15 @@ final class Picture {
    * @param records that producers send each second
    * @param flow see {@link BusiestTopic}
    */
-  static JsonObject of(JsonObject now, long records, JsonObject flow) {
-    return part(now, KEPT)
-        .put("brokers", parts(now.getJsonObject("brokers"), OF_BROKERS))
-        .put("controllers", parts(now.getJsonObject("controllers"), OF_CONTROLLERS))
-        .put("records", records)
-        .put("flow", flow)
-        .put("seen", true);
+  static JsonObject of(JsonObject now, OptionalLong records, JsonObject flow) {
+    JsonObject picture =
+        part(now, KEPT)
+            .put("brokers", parts(now.getJsonObject("brokers"), OF_BROKERS))
+            .put("controllers", parts(now.getJsonObject("controllers"), OF_CONTROLLERS))
+            .put("flow", flow)
+            .put("seen", true);
+    records.ifPresent(known -> picture.put("records", known));
+    return picture;
   }
 
   private static JsonObject parts(JsonObject all, List<String> names) {
@@ -44,14 +50,29 @@ final class Picture {
     return part;
   }
 
-  /** Records that all brokers get from producers each second. */
-  static long records(Collection<NodeState> nodes) {
+  /** Records that all brokers get from producers each second. Empty while that is unknown. */
+  static OptionalLong records(Cluster cluster) {
+    if (cluster.gap(Gap.Part.RATES).or(() -> cluster.gap(Gap.Part.METADATA)).isPresent()) {
+      return OptionalLong.empty();
+    }
+    boolean hasTraffic = cluster.gap(Gap.Part.INTERNALS).isEmpty();
     double records = 0;
-    for (NodeState node : nodes) {
+    for (NodeState node : cluster.nodes().values()) {
       if (node.lost().isEmpty()) {
-        records += node.section(ReportedTraffic.SECTION).recordsIn().orElse(0.0);
+        records +=
+            hasTraffic
+                ? node.section(ReportedTraffic.SECTION).recordsIn().orElse(0.0)
+                : appended(node);
       }
     }
-    return Math.round(records);
+    return OptionalLong.of(Math.round(records));
+  }
+
+  private static double appended(NodeState node) {
+    return node.section(ReportedPartition.SECTION).entrySet().stream()
+        .filter(topic -> !TopicImage.isInternal(topic.getKey()))
+        .flatMap(topic -> topic.getValue().values().stream())
+        .mapToDouble(ReportedPartition::recordsPerSecond)
+        .sum();
   }
 }

@@ -11,6 +11,7 @@ import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
@@ -39,7 +40,10 @@ public final class MessageArea implements Area {
     this.context = context;
     this.client = new ClientAnswers(context.client());
     this.schemas = new TopicSchemas(context);
-    context.cluster().eachSecond(() -> budget.onTraffic(producedBytesPerSecond()));
+    // A cluster whose traffic is unknown counts as busy.
+    if (context.cluster().gap(Gap.Part.INTERNALS).isEmpty()) {
+      context.cluster().eachSecond(() -> budget.onTraffic(producedBytesPerSecond()));
+    }
   }
 
   private double producedBytesPerSecond() {

@@ -12,6 +12,7 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
@@ -113,10 +114,10 @@ final class BrokerSettings {
   }
 
   /** Of the cluster's defaults, brokers tell only those that are set; the others are added. */
-  private static List<Shown> shown(Map<String, DescribedSetting> told, boolean ofAll) {
+  private List<Shown> shown(Map<String, DescribedSetting> told, boolean ofAll) {
     SortedMap<String, Shown> all = new TreeMap<>();
     for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
-      if (ofAll && key.updateMode() == UpdateMode.CLUSTER_WIDE && !key.internal()) {
+      if (ofAll && key.updateMode() == UpdateMode.CLUSTER_WIDE && isOffered(key)) {
         all.put(
             key.name(),
             new Shown(
@@ -142,6 +143,12 @@ final class BrokerSettings {
                     it.secret(),
                     BrokerConfigs.KEYS.find(name).map(SettingChanges::choices).orElse(List.of()))));
     return List.copyOf(all.values());
+  }
+
+  /** The brokers of a polled cluster may lack Gofka's own settings. */
+  private boolean isOffered(ConfigKey<?> key) {
+    return !key.internal()
+        && (cluster.gap(Gap.Part.INTERNALS).isEmpty() || !key.name().startsWith("gofka."));
   }
 
   private Future<JsonObject> change(Arguments wanted) {

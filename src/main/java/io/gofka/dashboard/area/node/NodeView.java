@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.node;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
@@ -82,7 +83,8 @@ final class NodeView implements View {
     node.address().ifPresent(address -> shown.put("peers", address.toString()));
     Optional<ReportedProcess> process = node.find(ReportedProcess.SECTION);
     process.ifPresent(known -> shown.put("version", known.version()).put("pid", known.pid()));
-    if (node.lost().isEmpty()) {
+    node.lost().ifPresent(lost -> shown.put("lost", lost.why()));
+    if (node.lost().isEmpty() && cluster.gap(Gap.Part.INTERNALS).isEmpty()) {
       process.ifPresent(known -> shown.put("cpu", known.cpu()).put("threads", known.threads()));
       shown
           .put("apis", RecordJson.of(node.section(ReportedRequests.SECTION)))
@@ -93,8 +95,6 @@ final class NodeView implements View {
             .ifPresent(it -> shown.put("setAside", RecordJson.of(it)));
         node.find(ReportedDamage.SECTION).ifPresent(it -> shown.put("damage", RecordJson.of(it)));
       }
-    } else {
-      shown.put("lost", node.lost().get().why());
     }
     return shown;
   }

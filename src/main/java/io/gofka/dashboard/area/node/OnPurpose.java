@@ -6,6 +6,20 @@ import java.util.Optional;
 
 /** What has been done to nodes on purpose. */
 public interface OnPurpose {
+  /** For a cluster in which no faults can be caused. */
+  OnPurpose NOTHING =
+      new OnPurpose() {
+        @Override
+        public Optional<String> of(NodeState node, Role role) {
+          return Optional.empty();
+        }
+
+        @Override
+        public boolean canKill(NodeState node) {
+          return false;
+        }
+      };
+
   /** Such as {@code killed}; empty for a node that nobody has touched. */
   Optional<String> of(NodeState node, Role role);
 

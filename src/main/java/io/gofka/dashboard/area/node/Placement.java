@@ -7,6 +7,7 @@ import io.gofka.metadata.image.TopicImage;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /**
  * How a cluster's partitions are, counted from its metadata. Internal topics are left out, or
@@ -90,23 +91,30 @@ public final class Placement {
   private final SortedMap<Integer, Integer> wanted = new TreeMap<>();
   private final SortedMap<String, Integer> shortOf = new TreeMap<>();
 
-  private Placement(ClusterImage image) {
+  private Placement(ClusterImage image, ToIntFunction<String> minIsr) {
     this.image = image;
     image.brokers().keySet().forEach(id -> brokers.put(id, new Copies()));
-    image.topicsByName().values().forEach(this::add);
+    image.topicsByName().values().forEach(topic -> add(topic, minIsr.applyAsInt(topic.name())));
   }
 
   public static Placement of(ClusterImage image) {
-    return new Placement(image);
+    return of(image, topic -> 0);
   }
 
-  private void add(TopicImage topic) {
+  /**
+   * @param minIsr of a topic, for an image without eligible leader replicas; 0 if unknown
+   */
+  static Placement of(ClusterImage image, ToIntFunction<String> minIsr) {
+    return new Placement(image, minIsr);
+  }
+
+  private void add(TopicImage topic, int minIsr) {
     boolean internal = topic.internal();
     PartitionCount one = PartitionCount.one(topic.name());
     topics += internal ? 0 : 1;
     for (PartitionImage partition : topic.partitions()) {
       allPartitions++;
-      judge(partition, one);
+      judge(partition, one, minIsr);
       if (!internal) {
         partitions++;
         wanted.merge(partition.replicationFactor(), 1, Integer::sum);
@@ -115,10 +123,11 @@ public final class Placement {
     }
   }
 
-  private void judge(PartitionImage partition, PartitionCount one) {
+  private void judge(PartitionImage partition, PartitionCount one, int minIsr) {
     if (!partition.hasLeader()) {
       withoutLeader = withoutLeader.plus(one);
-    } else if (!partition.elr().isEmpty()) {
+    } else if (!partition.elr().isEmpty()
+        || partition.isr().size() < Math.min(minIsr, partition.replicationFactor())) {
       belowMinimum = belowMinimum.plus(one);
     }
     if (partition.isUnderReplicated()) {

@@ -6,6 +6,7 @@ import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.topic.MirroredTopic;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.PartitionCount;
 import io.gofka.tools.tiered.TieredTopic;
@@ -28,9 +29,14 @@ record Health(
 
   private static final String DISK_MANUAL = "troubleshooting#a-disk-hangs-or-has-damaged-records";
 
+  private static final String READY = "The cluster is ready.";
+  private static final String NO_TOPIC = " There is no topic yet.";
+
   /** How the cluster is. */
   enum Level {
     OK,
+    /** Nothing is known to be wrong, but a part is unknown. */
+    UNKNOWN,
     WARN,
     BAD,
     /** Worse than it should be, because somebody has broken something on purpose. */
@@ -223,6 +229,29 @@ record Health(
         : new Health(level, said, rest + " " + first + " " + remedy, group, manual);
   }
 
+  /**
+   * Without current metadata, nothing is known about the health. Unknown controllers forbid the
+   * level OK, so call this method last.
+   */
+  Health withGaps(Optional<Gap> metadata, Optional<Gap> quorum) {
+    if (metadata.isPresent() && metadata.get().kind() != Gap.Kind.PARTIAL) {
+      return new Health(
+          metadata.get().kind() == Gap.Kind.PENDING ? Level.UNKNOWN : Level.BAD,
+          "The health of the cluster is unknown.",
+          metadata.get().why());
+    }
+    if (quorum.isEmpty()) {
+      return this;
+    }
+    Level best = quorum.get().kind() == Gap.Kind.FAILED ? Level.WARN : Level.UNKNOWN;
+    return new Health(
+        level == Level.OK ? best : level,
+        said.equals(READY) ? "No partition is visible." : said,
+        rest.replace(NO_TOPIC, "") + " The state of the controllers is unknown.",
+        group,
+        manual);
+  }
+
   private Health(Level level, String said, String rest) {
     this(level, said, rest, Optional.empty(), Optional.empty());
   }
@@ -267,7 +296,7 @@ record Health(
     Placement placement = now.placement();
     String said =
         placement.partitions() == 0
-            ? "The cluster is ready."
+            ? READY
             : placement.partitions() == 1
                 ? "The partition is healthy."
                 : "All " + number(placement.partitions()) + " partitions are healthy.";
@@ -294,10 +323,7 @@ record Health(
                     Optional.empty()))
         .orElseGet(
             () ->
-                new Health(
-                    Level.OK,
-                    said,
-                    placement.topics() == 0 ? answers + " There is no topic yet." : answers));
+                new Health(Level.OK, said, placement.topics() == 0 ? answers + NO_TOPIC : answers));
   }
 
   /** A level of trouble, or that of a fault on purpose when nothing else is the cause. */

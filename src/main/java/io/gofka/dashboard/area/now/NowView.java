@@ -17,6 +17,7 @@ import io.gofka.dashboard.area.now.Health.Situation;
 import io.gofka.dashboard.area.topic.MirroredTopic;
 import io.gofka.dashboard.area.topic.TieredTopics;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.ReportedDamage;
@@ -233,7 +234,8 @@ final class NowView implements View {
     return show(health).put("topic", worst.topic().name());
   }
 
-  private static JsonObject show(Health health) {
+  private JsonObject show(Health known) {
+    Health health = known.withGaps(cluster.gap(Gap.Part.METADATA), cluster.gap(Gap.Part.QUORUM));
     JsonObject shown =
         new JsonObject()
             .put("level", health.level().word())

@@ -7,9 +7,11 @@ import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.config.BrokerSaslKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.tools.admin.Acl;
@@ -18,8 +20,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,12 +36,22 @@ import java.util.stream.Stream;
  * users, topics, groups, userGroups, userGroupCount, groupsClaim, quotas}}. {@code users} has
  * {@code {principal, logins, super, rules, warnings, more, memberOf}}, also for other principals
  * with ACLs; {@code userGroups} has {@code {name, members, more}}; {@code quotas} has {@code
- * {entity, limits}} and is missing for a caller who may not describe them.
+ * {entity, limits}} and is missing for a caller who may not describe them. Fields that a polled
+ * cluster doesn't tell are missing.
  */
 final class SecurityView implements View {
   private static final int MAX_ROWS = 200;
   private static final int MAX_RULES_PER_USER = 50;
   private static final int MAX_MEMBERS_PER_GROUP = 50;
+
+  private static final List<String> KNOWN_TO_NODES =
+      List.of(
+          "authorizer",
+          "openWithoutAcls",
+          "openListeners",
+          "userGroups",
+          "userGroupCount",
+          "groupsClaim");
 
   private final Cluster cluster;
   private final Supplier<Stream<String>> groups;
@@ -60,7 +74,9 @@ final class SecurityView implements View {
             .collect(Collectors.toSet());
     SortedMap<String, List<Acl>> byUser = new TreeMap<>();
     Stream<String> names =
-        Stream.concat(rule.passwordUsers(), image.groupsByUser().keySet().stream());
+        Stream.of(
+                rule.plainUsers(), ScramCredentialImage.users(image), image.groupsByUser().keySet())
+            .flatMap(Collection::stream);
     Stream.concat(superUsers.stream(), names.map(name -> "User:" + name))
         .forEach(user -> byUser.put(user, new ArrayList<>()));
     Rules.of(image)
@@ -87,9 +103,24 @@ final class SecurityView implements View {
             .put("groupsClaim", BrokerSaslKeys.hasGroupsClaim(rule.config()))
             .put("topics", first(image.topicsByName().keySet().stream().filter(caller::seesTopic)))
             .put("groups", first(groups.get().filter(caller::seesGroup)));
-    return caller.mayOnCluster(Operation.DESCRIBE_CONFIGS)
+    if (cluster.gap(Gap.Part.INTERNALS).isPresent()) {
+      removeUnknown(state);
+    }
+    return caller.mayOnCluster(Operation.DESCRIBE_CONFIGS) && cluster.gap(Gap.Part.QUOTAS).isEmpty()
         ? state.put("quotas", quotas(image))
         : state;
+  }
+
+  /** Brokers without an authorizer don't support the request for ACLs. */
+  private void removeUnknown(JsonObject state) {
+    KNOWN_TO_NODES.forEach(state::remove);
+    state.getJsonArray("users").forEach(user -> ((JsonObject) user).remove("super"));
+    Optional<Gap> acls = cluster.gap(Gap.Part.ACLS);
+    if (acls.isEmpty() || acls.get().kind() == Gap.Kind.UNSUPPORTED) {
+      state.put("authorizer", acls.isEmpty());
+    } else {
+      state.remove("ruleCount");
+    }
   }
 
   private static boolean isUser(String principal) {
@@ -104,9 +135,9 @@ final class SecurityView implements View {
   }
 
   private JsonObject user(String principal, List<Acl> rules) {
-    String name = principal.startsWith("User:") ? Principal.parse(principal).name() : "";
+    String name = principal.startsWith("User:") ? principal.substring("User:".length()) : "";
     Stream<String> scram =
-        rule.credentials(name).stream()
+        ScramCredentialImage.of(cluster.image(), name).stream()
             .flatMap(
                 stored ->
                     Arrays.stream(Scram.values())

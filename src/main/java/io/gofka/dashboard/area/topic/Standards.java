@@ -51,6 +51,9 @@ public final class Standards {
    * node are used, because not every user may ask for those of a broker.
    */
   public Future<Void> renew() {
+    if (cluster.topicDefaults().isPresent()) {
+      return Future.succeededFuture();
+    }
     if (login.isRequired()) {
       if (!login.config().equals(broker)) {
         broker = login.config();
@@ -102,11 +105,19 @@ public final class Standards {
 
   /** The settings of a topic with these overrides. */
   public TopicConfig topic(Map<String, String> overrides) {
-    return TopicConfig.of(broker, overrides);
+    Map<String, String> settings = new HashMap<>(cluster.topicDefaults().orElse(Map.of()));
+    settings.putAll(overrides);
+    return TopicConfig.of(broker, settings);
   }
 
-  /** The value that a setting has in topics without an own one. */
+  /**
+   * The value that a setting has in topics without an override. Empty if the cluster hasn't told
+   * it.
+   */
   Optional<String> value(String setting) {
-    return values.getOrDefault(setting, Optional.empty());
+    return cluster
+        .topicDefaults()
+        .map(told -> Optional.ofNullable(told.get(setting)))
+        .orElseGet(() -> Optional.of(values.getOrDefault(setting, Optional.empty()).orElse("")));
   }
 }

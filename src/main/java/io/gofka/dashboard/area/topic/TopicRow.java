@@ -1,9 +1,11 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
+import io.vertx.core.json.JsonObject;
 import java.util.IntSummaryStatistics;
 import java.util.Optional;
 
@@ -14,6 +16,8 @@ import java.util.Optional;
  * @param records that the partitions hold; compaction and transactions make it less than that
  * @param sizeBytes of one copy of each partition
  * @param busiest partition with the most records a second
+ * @param hasSize false while the cluster doesn't tell sizes
+ * @param hasRate false until a polled cluster has told its log ends twice
  */
 record TopicRow(
     TopicImage topic,
@@ -24,7 +28,9 @@ record TopicRow(
     long sizeBytes,
     double recordsPerSecond,
     int busiest,
-    double busiestPerSecond) {
+    double busiestPerSecond,
+    boolean hasSize,
+    boolean hasRate) {
   /** From so many times the mean on, a partition takes more than its share. */
   static final double SKEWED = 1.3;
 
@@ -61,7 +67,21 @@ record TopicRow(
         sizeBytes,
         rate,
         busiest,
-        most);
+        most,
+        cluster.gap(Gap.Part.SIZES).isEmpty(),
+        cluster.gap(Gap.Part.RATES).isEmpty());
+  }
+
+  /** Removes the fields of this topic, or of a partition of it, that would be a false zero. */
+  JsonObject withoutUnknown(JsonObject shown) {
+    if (!hasSize) {
+      shown.remove("size");
+      shown.remove("bars");
+    }
+    if (!hasRate) {
+      shown.remove("rate");
+    }
+    return shown;
   }
 
   String name() {
@@ -82,7 +102,7 @@ record TopicRow(
 
   /** How many times its fair share the busiest partition takes; 1 when that says nothing. */
   double skew() {
-    return topic.partitions().size() == 1 || recordsPerSecond < MEANINGFUL_RATE
+    return !hasRate || topic.partitions().size() == 1 || recordsPerSecond < MEANINGFUL_RATE
         ? 1
         : busiestPerSecond / (recordsPerSecond / topic.partitions().size());
   }

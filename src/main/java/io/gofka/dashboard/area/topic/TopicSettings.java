@@ -97,8 +97,8 @@ final class TopicSettings {
             .put("name", name)
             .put("value", setting.value().orElse(""))
             .put("source", setting.source().name())
-            .put("about", setting.documentation())
-            .put("standard", standards.value(name).orElse(""));
+            .put("about", setting.documentation());
+    standards.value(name).ifPresent(value -> shown.put("standard", value));
     if (MirrorOwnership.isCopied(cluster.image(), topic, name)) {
       shown.put("mirrored", true);
     }

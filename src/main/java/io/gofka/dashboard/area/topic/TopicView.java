@@ -88,7 +88,8 @@ final class TopicView implements View {
         .put("writers", caller.mayOnCluster(Operation.DESCRIBE) ? use.writers() : new JsonObject())
         .put("readerCount", use.readerCount(caller))
         .put("readers", use.readers(caller));
-    if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)) {
+    if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)
+        && cluster.knowsSettings(name)) {
       state
           .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts())
@@ -110,10 +111,11 @@ final class TopicView implements View {
             new JsonObject().put("partition", sums.busiest()).put("times", rounded(sums.skew())));
       }
     }
-    rows(topic, reports, state);
+    rows(sums, reports, sums.withoutUnknown(state));
   }
 
-  private void rows(TopicImage topic, LeaderReports reports, JsonObject state) {
+  private void rows(TopicRow sums, LeaderReports reports, JsonObject state) {
+    TopicImage topic = sums.topic();
     Optional<TieredTopic> tiered = TieredTopics.of(cluster, topic);
     tiered.ifPresent(it -> state.put("tiered", TieredTopics.shown(it, caller)));
     RestoreOutlook.of(cluster.image(), topic, reports)
@@ -125,7 +127,7 @@ final class TopicView implements View {
     for (int partition : onPage) {
       PartitionImage image = topic.partitions().get(partition);
       brokers.addAll(image.replicas());
-      JsonObject row = row(image, reports.of(topic, partition));
+      JsonObject row = sums.withoutUnknown(row(image, reports.of(topic, partition)));
       tiered.map(it -> it.led().get(partition)).ifPresent(it -> addTier(it, row));
       rows.put(Integer.toString(partition), row);
     }

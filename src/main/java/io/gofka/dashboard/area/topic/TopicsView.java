@@ -51,7 +51,7 @@ final class TopicsView implements View {
     JsonObject rows = new JsonObject();
     for (TopicRow row : order.onPage(matching)) {
       names.add(row.name());
-      rows.put(row.name(), row(row, reports));
+      rows.put(row.name(), row.withoutUnknown(row(row, reports)));
     }
     int pages = TopicOrder.pages(matching.size());
     return sums(all)
@@ -92,6 +92,10 @@ final class TopicsView implements View {
             .put("leaderlessText", leaderless.text())
             .put("behind", behind.all())
             .put("behindText", behind.text());
+    if (!all.stream().allMatch(TopicRow::hasRate)) {
+      sums.remove("rate");
+      return sums;
+    }
     double whole = rate;
     most.ifPresent(
         row ->
@@ -128,7 +132,8 @@ final class TopicsView implements View {
                 row.isEmpty() && row.health().weight() == 0 ? "empty" : row.health().words())
             .put("internal", topic.internal())
             .put("readers", index.readers().shown(topic.name(), caller));
-    if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
+    if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())
+        && cluster.knowsSettings(topic.name())) {
       shown
           .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts());

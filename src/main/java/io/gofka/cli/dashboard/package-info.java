@@ -1,0 +1,2 @@
+/** {@code gofka dashboard}, which runs {@link io.gofka.dashboard.standalone}. */
+package io.gofka.cli.dashboard;

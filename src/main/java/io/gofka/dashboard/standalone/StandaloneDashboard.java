@@ -1,0 +1,206 @@
+package io.gofka.dashboard.standalone;
+
+import io.gofka.client.Gofka;
+import io.gofka.dashboard.Area;
+import io.gofka.dashboard.Areas;
+import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.DashboardSettings;
+import io.gofka.dashboard.Me;
+import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.node.OnPurpose;
+import io.gofka.dashboard.call.Access;
+import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.CallsShell;
+import io.gofka.dashboard.call.Rights;
+import io.gofka.dashboard.feed.FeedsShell;
+import io.gofka.dashboard.feed.ViewType;
+import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.dashboard.remote.PolledCluster;
+import io.gofka.dashboard.web.SecretPath;
+import io.gofka.dashboard.web.Site;
+import io.gofka.log.message.LogShards;
+import io.gofka.platform.bus.Bus;
+import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.rest.RemoteRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Serves the dashboard of any Kafka cluster at the loopback address. It needs a Vert.x of its own,
+ * because calls have fixed addresses on the event bus.
+ */
+public final class StandaloneDashboard extends VerticleBase {
+  private static final String HOST = "127.0.0.1";
+
+  /** The URL of a page holds its whole search. */
+  private static final int MAX_REQUEST_LINE_BYTES = 16 * 1024;
+
+  /** Browsers also send the cookies of all other servers on this machine. */
+  private static final int MAX_HEADER_BYTES = 64 * 1024;
+
+  /** A slow poll must not turn a command that has succeeded into a timeout. */
+  private static final long MAX_REFRESH_MS = 2_000;
+
+  private static final String REMEDY =
+      "This dashboard is read-only. To allow changes, start gofka dashboard again with --commands.";
+
+  /** Views and calls that only a node can answer, in areas that otherwise need no node. */
+  private static final Set<String> NEEDING_A_NODE =
+      Set.of("raft", "security.may", "record-times", "record.batch", "record.markers");
+
+  /** Calls whose answers come from the polls. */
+  private static final Set<String> WITH_GAPS = Set.of("me", "topics", "topic");
+
+  /**
+   * The caller closes the clients.
+   *
+   * @param client for commands and searches
+   * @param pollClient has its own connections, so that polls and searches don't delay each other
+   * @param port 0 for a free port
+   * @param commands whether the page may change the cluster
+   */
+  public record Settings(
+      Gofka client, Gofka pollClient, Optional<Registry> registry, int port, boolean commands) {}
+
+  private final Settings settings;
+  private final SecretPath secret = new SecretPath();
+  private PolledCluster cluster;
+  private List<Area> areas = List.of();
+  private HttpServer server;
+  private boolean isWatched;
+
+  public StandaloneDashboard(Settings settings) {
+    this.settings = settings;
+  }
+
+  /** Fails if the cluster doesn't tell its metadata, or if the port is in use. */
+  @Override
+  public Future<?> start() {
+    cluster = new PolledCluster(vertx, settings.pollClient());
+    Future<Void> metadata = cluster.start();
+    server = vertx.createHttpServer(serverOptions()).requestHandler(secret.guard(router()));
+    return metadata.compose(known -> server.listen(settings.port(), HOST));
+  }
+
+  /** The URL of the first page, with the token. Known after the start. */
+  public String url() {
+    return "http://" + HOST + ":" + server.actualPort() + secret.path() + "/";
+  }
+
+  @Override
+  public Future<?> stop() {
+    return Future.join(areas.stream().map(Area::close).toList()).eventually(cluster::close);
+  }
+
+  private static HttpServerOptions serverOptions() {
+    return new HttpServerOptions()
+        .setMaxInitialLineLength(MAX_REQUEST_LINE_BYTES)
+        .setMaxHeaderSize(MAX_HEADER_BYTES)
+        .setHttp2ClearTextEnabled(false)
+        .setPerMessageWebSocketCompressionSupported(false)
+        .setMaxWebSocketFrameSize(DashboardSettings.MAX_MESSAGE_BYTES)
+        .setMaxWebSocketMessageSize(DashboardSettings.MAX_MESSAGE_BYTES);
+  }
+
+  private Router router() {
+    LoginsShell logins = LoginsShell.none();
+    Rights rights = new Rights(true, settings.commands(), REMEDY);
+    Gaps gaps = new Gaps(cluster, lacking());
+    areas = Areas.withoutNode(areaContext(logins));
+    List<ViewType> views =
+        areas.stream()
+            .flatMap(area -> area.views().stream())
+            .filter(view -> !NEEDING_A_NODE.contains(view.name()))
+            .map(gaps::addTo)
+            .toList();
+    List<Call> calls =
+        Stream.concat(
+                areas.stream().flatMap(area -> area.calls().stream()).map(this::refreshing),
+                Stream.of(Me.call(cluster.selfNodeId(), rights, false)))
+            .filter(call -> !NEEDING_A_NODE.contains(call.name()))
+            .map(call -> WITH_GAPS.contains(call.name()) ? gaps.addTo(call) : call)
+            .toList();
+    return Site.router(
+        vertx,
+        new FeedsShell(vertx, views, this::watched),
+        views,
+        new CallsShell(vertx, calls, logins.permissions(), logins.audit()),
+        rights,
+        Set.of(),
+        secret.path(),
+        logins);
+  }
+
+  private Set<Feature> lacking() {
+    Set<Feature> lacking = EnumSet.allOf(Feature.class);
+    settings.registry().ifPresent(known -> lacking.remove(Feature.SCHEMAS));
+    return lacking;
+  }
+
+  /** Nothing listens on the bus: only the sources of reports and {@link #NEEDING_A_NODE} use it. */
+  private DashboardContext areaContext(LoginsShell logins) {
+    Registry registry = settings.registry().orElseGet(StandaloneDashboard::missingRegistry);
+    return new DashboardContext(
+        vertx,
+        new Bus(vertx),
+        new LogShards(1),
+        cluster,
+        new GroupLags(cluster),
+        caller -> Future.succeededFuture(settings.client()),
+        caller -> Optional.empty(),
+        caller -> registry,
+        logins,
+        any -> OnPurpose.NOTHING);
+  }
+
+  private static Registry missingRegistry() {
+    return new RemoteRegistry(
+        (method, uri, body) ->
+            Future.failedFuture(
+                new RegistryException(RegistryException.UNREACHABLE, Feature.SCHEMAS.why())));
+  }
+
+  private void watched(boolean somebody) {
+    isWatched = somebody;
+    cluster.watched(somebody);
+  }
+
+  /**
+   * Nothing is polled while no page is open, so a call then reads the metadata first. After a
+   * command, the next page must find the result, such as a new topic.
+   */
+  private Call refreshing(Call call) {
+    return call.answering(
+        asked ->
+            (isWatched ? Future.<Void>succeededFuture() : refresh())
+                .compose(current -> call.answer().apply(asked))
+                .compose(
+                    answer ->
+                        call.access() == Access.COMMAND
+                            ? refresh().map(answer)
+                            : Future.succeededFuture(answer)));
+  }
+
+  private Future<Void> refresh() {
+    return Future.<Void>future(
+        done -> {
+          long limit = vertx.setTimer(MAX_REFRESH_MS, late -> done.tryComplete());
+          cluster
+              .refresh()
+              .onComplete(
+                  read -> {
+                    vertx.cancelTimer(limit);
+                    done.tryComplete();
+                  });
+        });
+  }
+}

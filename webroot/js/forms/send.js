@@ -32,6 +32,7 @@ export function open(query) {
       ${hint(values.topic, values)}
       <fieldset class="heads"><legend>Headers</legend><ul>${Array.from({ length: headers }, (_, i) => html`<li class="two">${field('Name', html`<input name=${`name${i}`} autocomplete="off">`)}${field('Value', html`<input name=${`header${i}`} autocomplete="off">`)}</li>`)}</ul>
         <button class="btn tiny" type="button" @click=${addHeader}>Add header</button></fieldset>
+      <label class="check"><input type="checkbox" name="placeholders"> Replace {n} with the record’s number</label>
       ${choice('often', 'How often', [['once', 'Once'], ['again', 'Again and again']], 'once')}
       ${values.often === 'again' ? two(field('Each second', html`<input name="rate" type="number" min="1" max=${MOST_A_SECOND} value="5">`), field('Times', html`<input name="times" type="number" min="1" max=${MOST_AT_ONCE} value="1000">`)) : nothing}`,
     say(values) {
@@ -40,7 +41,7 @@ export function open(query) {
       return {
         bad, failed, go: running ? 'Stop sending' : again ? `Send ${values.rate || ''} a second` : values.topic ? `Send to ${values.topic}` : 'Send',
         text: sent ? html`<b>${running || sent.number > 1 ? `${plural(sent.number, 'record')} written${running ? `, ${running.rate} a second` : ''}.` : `Written after ${sent.ms} ms.`}</b><br>${running || sent.number > 1 ? 'Last: ' : ''}<a href=${linkTo(sent)} @click=${closeForm}>${sent.topic}-${sent.partition}, offset ${count(sent.offset)}</a>`
-          : html`<b>${where(values)}</b><br><span class="quiet">${again ? 'It sends until it is done, you stop it, or you close this form. ' : ''}<code>{n}</code> in key and value counts up.</span>`,
+          : html`<b>${where(values)}</b><br><span class="quiet">${again ? 'It sends until it is done, you stop it, or you close this form. ' : ''}${values.placeholders ? html`<code>{n}</code> in key and value counts up.` : 'Key and value are sent as you wrote them.'}</span>`,
       };
     },
     async send(values) {
@@ -53,17 +54,17 @@ export function open(query) {
     close: stop,
   });
 
-  function where({ format, key, keyFormat, partition }) {
-    return partition ? `This goes to partition ${partition}.` : key && topic && keyFormat === 'text' && !key.includes('{n}') ? `This key goes to partition ${partitionOf(key, topic.partitions)}.`
+  function where({ format, key, keyFormat, partition, placeholders }) {
+    return partition ? `This goes to partition ${partition}.` : key && topic && keyFormat === 'text' && !(placeholders && key.includes('{n}')) ? `This key goes to partition ${partitionOf(key, topic.partitions)}.`
     : key ? 'The key decides the partition.' : format === 'none' ? 'A tombstone needs a key to delete something.' : 'Without a key, the record goes to any partition.';
   }
 
-  function wrong({ topic: name, value = '', format, often, rate, times }) {
+  function wrong({ topic: name, value = '', format, often, rate, times, placeholders }) {
     if (running) return '';
     if (!name) return 'The record was not written. Choose a topic.';
     if (topic === null) return `The record was not written. There is no topic ${name}.`;
     if (topic?.mirror) return `The record was not written. ${name} is mirrored, and read-only until it is promoted.`;
-    if (format === 'json' && !read(value.replaceAll('{n}', '1'))) return 'The record was not written. The value is no JSON.';
+    if (format === 'json' && !read(placeholders ? value.replaceAll('{n}', '1') : value)) return 'The record was not written. The value is no JSON.';
     if (format === 'hex' && !/^(0x)?([\da-f]{2}\s*)*$/i.test(value.trim())) return 'The record was not written. Hex has two digits for each byte.';
     if (often === 'again' && !(rate >= 1 && rate <= MOST_A_SECOND)) return `Nothing was written. This form sends 1 to ${count(MOST_A_SECOND)} records a second.`;
     if (often === 'again' && !(times >= 1 && times <= MOST_AT_ONCE)) return `Nothing was written. This form sends 1 to ${count(MOST_AT_ONCE)} records.`;
@@ -72,7 +73,7 @@ export function open(query) {
 
   function recordOf(values) {
     return {
-      topic: values.topic, ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key, keyFormat: values.keyFormat, ...schemaOf('key', values) }),
+      topic: values.topic, placeholders: Boolean(values.placeholders), ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key, keyFormat: values.keyFormat, ...schemaOf('key', values) }),
       ...(values.format !== 'none' && { value: values.value ?? '', format: values.format === 'number' ? values.number : values.format, ...schemaOf('value', values) }),
       headers: Array.from({ length: headers }, (_, i) => ({ name: values[`name${i}`], value: values[`header${i}`] })).filter(header => header.name),
     };

@@ -12,6 +12,7 @@ import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.dashboard.proxy.ProxyProducer;
 import io.gofka.dashboard.registry.Registries;
 import io.gofka.dashboard.web.Site;
 import io.gofka.log.message.LogShards;
@@ -21,6 +22,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The dashboard of one node, once somebody has asked for it. */
@@ -28,6 +30,7 @@ final class DashboardShell {
   private final Vertx vertx;
   private final DashboardSettings settings;
   private final ClusterShell cluster;
+  private final DashboardContext context;
   private final List<Area> areas;
   private final LoginsShell logins;
   private final ClientsShell clients;
@@ -50,20 +53,19 @@ final class DashboardShell {
     this.ownLags = new OwnLagsShell(vertx, bus, cluster);
     this.clients = new ClientsShell(vertx.getOrCreateContext(), cluster);
     cluster.knowCallers(logins.permissions());
-    this.areas =
-        Areas.create(
-            new DashboardContext(
-                vertx,
-                bus,
-                shards,
-                cluster,
-                new GroupLags(cluster),
-                clients::of,
-                clients::relay,
-                registries::forPage,
-                logins,
-                extension::onPurpose),
-            extension);
+    this.context =
+        new DashboardContext(
+            vertx,
+            bus,
+            shards,
+            cluster,
+            new GroupLags(cluster),
+            clients::of,
+            clients::relay,
+            registries::forPage,
+            logins,
+            extension::onPurpose);
+    this.areas = Areas.create(context, extension);
   }
 
   /**
@@ -110,6 +112,7 @@ final class DashboardShell {
         rights,
         settings.hosts(),
         settings.path(),
-        logins);
+        logins,
+        Optional.of(new ProxyProducer(context)));
   }
 }

@@ -11,6 +11,7 @@
  *       node's report.
  *   <li>{@code report}: the records of the sections of such a report.
  *   <li>{@code web}: the HTTP server's part: files, bridge, and who may use them.
+ *   <li>{@code proxy}: producing in the form of Confluent's REST Proxy.
  *   <li>{@code login}: who sends a request.
  *   <li>{@code registry}: who may use the schema registry.
  *   <li>{@code standalone}: the same page outside a node, for {@code gofka dashboard}.

@@ -39,7 +39,7 @@ public final class Refused extends RuntimeException {
   /**
    * @param code for programs: an error code of Kafka's protocol, or the name of the kind
    */
-  Refused(Kind kind, String code, String message) {
+  public Refused(Kind kind, String code, String message) {
     super(message, null, false, false);
     this.kind = kind;
     this.code = code;

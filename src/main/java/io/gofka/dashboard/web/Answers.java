@@ -23,7 +23,9 @@ final class Answers {
 
   /** Errors have the same form as those of the command line with {@code --json}. */
   static void refuse(RoutingContext context, Refused cause) {
-    if (context.request().path().startsWith(HttpApi.ROOT)) {
+    if (context.request().path().startsWith(RestProxyRoutes.PATH)) {
+      RestProxyRoutes.refuse(context, cause);
+    } else if (context.request().path().startsWith(HttpApi.ROOT)) {
       JsonObject error =
           new JsonObject().put("code", cause.code()).put("message", cause.getMessage());
       json(context, cause.kind().status(), new JsonObject().put("error", error));

@@ -7,12 +7,14 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.dashboard.proxy.ProxyProducer;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** All routes of the dashboard: the bridge at {@code /live}, the HTTP API, files and pages. */
@@ -34,7 +36,8 @@ public final class Site {
       Rights rights,
       Set<String> hosts,
       String path,
-      LoginsShell logins) {
+      LoginsShell logins,
+      Optional<ProxyProducer> producer) {
     LoginRoutes login = new LoginRoutes(logins);
     Guard guard = new Guard(hosts);
     Bridge bridge = new Bridge(vertx, feeds, calls, rights, guard, logins);
@@ -63,6 +66,9 @@ public final class Site {
         .handler(login::logIn);
     router.route(HttpApi.ROOT + "*").handler(login::admitToApi);
     router.route(HttpApi.ROOT + "*").handler(body());
+    producer
+        .map(sender -> new RestProxyRoutes(sender, calls, rights))
+        .ifPresent(proxy -> router.route(RestProxyRoutes.PATH + "/*").handler(proxy::answer));
     router
         .route(HttpApi.ROOT + "*")
         .handler(new HttpApi(calls, feeds, views, rights, logins)::answer);

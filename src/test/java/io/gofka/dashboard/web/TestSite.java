@@ -24,6 +24,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -123,7 +124,8 @@ final class TestSite implements AutoCloseable {
                         new Rights(commands),
                         Set.of(),
                         "/tools/kafka",
-                        logins))
+                        logins,
+                        Optional.empty()))
                 .listen(0, "127.0.0.1"));
   }
 

@@ -71,10 +71,7 @@ final class RecordCommands {
                     Field.Type.TEXT,
                     "What the value is: text, json, hex, base64, a number such as int64, or schema for JSON that a schema encodes."),
                 Field.optional("keyFormat", Field.Type.TEXT, "What the key is; see format."),
-                Field.optional(
-                    "source",
-                    Field.Type.TEXT,
-                    "Topic of a record that is sent again; {n} then stays as it is."),
+                Field.optional("source", Field.Type.TEXT, "Topic of a record that is sent again."),
                 Field.optional("sourcePartition", Field.Type.WHOLE, "Its partition."),
                 Field.optional("sourceOffset", Field.Type.WHOLE, "Its offset."),
                 RecordQuestions.ISOLATION,
@@ -86,6 +83,10 @@ final class RecordCommands {
                     "headers",
                     Field.Type.LIST,
                     "Headers, each with name and value, or with source: the index of one to take from there."),
+                Field.optional(
+                    "placeholders",
+                    Field.Type.TRUTH,
+                    "false stores {n} as it is. If missing: true, but false with a source."),
                 Field.optional(
                     "times", Field.Type.WHOLE, "Number of records, 1 if missing, up to 1000."),
                 Field.optional(

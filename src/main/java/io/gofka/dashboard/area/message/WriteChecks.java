@@ -15,22 +15,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Tells at once why a record can't be written, where the client would try for two minutes. */
-final class WriteChecks {
+public final class WriteChecks {
   private final Cluster cluster;
   private final Standards defaults;
 
-  WriteChecks(Cluster cluster, Standards defaults) {
+  public WriteChecks(Cluster cluster, Standards defaults) {
     this.cluster = cluster;
     this.defaults = defaults;
   }
 
   /** Must have completed before {@link #ofPartition} is asked. */
-  Future<Void> prepare() {
+  public Future<Void> prepare() {
     return defaults.renew();
   }
 
   /** A caller who may not write to a topic doesn't learn whether it exists. */
-  Optional<String> ofTopic(Caller caller, String name) {
+  public Optional<String> ofTopic(Caller caller, String name) {
     if (caller.isLoggedIn() && !caller.may(Operation.WRITE, ResourceType.TOPIC, name)) {
       return Optional.of(caller.principal() + " needs Write on the topic " + name + ".");
     }
@@ -46,7 +46,7 @@ final class WriteChecks {
         .map(own -> "Only the cluster writes to " + name + ".");
   }
 
-  int partitions(String topic) {
+  public int partitions(String topic) {
     return cluster.image().topic(topic).map(found -> found.partitions().size()).orElse(0);
   }
 
@@ -54,7 +54,7 @@ final class WriteChecks {
    * @param given empty when the key decides
    * @param key null when there is none
    */
-  Optional<String> ofPartition(String topic, OptionalLong given, byte[] key) {
+  public Optional<String> ofPartition(String topic, OptionalLong given, byte[] key) {
     OptionalLong chosen = partition(topic, given, key);
     if (chosen.isEmpty()) {
       return Optional.empty();
@@ -84,7 +84,7 @@ final class WriteChecks {
   }
 
   /** The partition of a record; empty if the client chooses it. */
-  OptionalLong partition(String topic, OptionalLong given, byte[] key) {
+  public OptionalLong partition(String topic, OptionalLong given, byte[] key) {
     int count = partitions(topic);
     if (count == 0 || (given.isEmpty() && key == null)) {
       return OptionalLong.empty();

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 final class WrittenRecord {
   static final String UNDONE = "The record was not written.";
 
-  /** In keys and values of new records, this becomes the number of the record. */
+  /** In keys and values with placeholders, this becomes the number of the record. */
   private static final String NUMBER = "{n}";
 
   private static final List<String> PARTS = List.of("key", "value", "headers");
@@ -127,7 +127,9 @@ final class WrittenRecord {
       if (text == null) {
         return null;
       }
-      text = source.isPresent() ? text : text.replace(NUMBER, Long.toString(number));
+      if (wanted.truth("placeholders", source.isEmpty())) {
+        text = text.replace(NUMBER, Long.toString(number));
+      }
       if (schema.isPresent()) {
         return schema
             .get()

@@ -1,0 +1,200 @@
+package io.gofka.dashboard.proxy;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Gofka;
+import io.gofka.client.NewRecord;
+import io.gofka.client.SentRecord;
+import io.gofka.client.Topic;
+import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.area.message.WriteChecks;
+import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Failures;
+import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.proxy.ProxyBody.Entry;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the records of a request as its caller. A refused request has sent nothing; otherwise each
+ * record has its own outcome. Confined to the loop of the HTTP server.
+ */
+public final class ProxyProducer {
+  private static final long WAIT_MS = 30_000;
+
+  /** Of all requests whose records the cluster has neither confirmed nor refused. */
+  private static final long MAX_BYTES_IN_PROGRESS = 32 << 20;
+
+  /** So that a user who waits for a quota leaves room for others. */
+  private static final long MAX_BYTES_OF_USER = MAX_BYTES_IN_PROGRESS / 2;
+
+  private static final int BYTES_OF_REQUEST = 8 << 10;
+  private static final int BYTES_OF_RECORD = 500;
+
+  /**
+   * @param partition that the path names
+   */
+  public record Request(
+      Caller caller, String topic, OptionalLong partition, ProxyBody.Format format, Buffer body) {}
+
+  private final DashboardContext context;
+  private final WriteChecks checks;
+  private final Map<String, Long> bytesByUser = new HashMap<>();
+  private long bytesInProgress;
+
+  public ProxyProducer(DashboardContext context) {
+    this.context = context;
+    this.checks =
+        new WriteChecks(
+            context.cluster(),
+            new Standards(
+                context.cluster(), new ClientAnswers(context.client()), context.logins().rule()));
+  }
+
+  /** The caller must be allowed to write to the topic: a refusal tells whether it exists. */
+  public Future<JsonObject> send(Request request) {
+    checks
+        .ofTopic(request.caller(), request.topic())
+        .ifPresent(
+            why -> {
+              throw ProxyCodes.refusal(
+                  checks.partitions(request.topic()) == 0
+                      ? ProxyCodes.TOPIC_NOT_FOUND
+                      : ProxyCodes.FORBIDDEN,
+                  why);
+            });
+    Runnable release = reserve(request.caller(), BYTES_OF_REQUEST + request.body().length());
+    return checks
+        .prepare()
+        .compose(
+            prepared ->
+                context
+                    .vertx()
+                    .executeBlocking(
+                        () ->
+                            ProxyBody.read(
+                                request.body().getBytes(), request.format(), request.partition()),
+                        false))
+        .compose(
+            records ->
+                context
+                    .client()
+                    .apply(request.caller())
+                    .map(client -> sendAll(client, request, records)))
+        .onComplete(
+            sent -> Future.join(sent).onComplete(over -> release.run()), refused -> release.run())
+        .compose(
+            sent ->
+                Future.join(sent)
+                    .timeout(WAIT_MS, TimeUnit.MILLISECONDS)
+                    .otherwiseEmpty()
+                    .map(over -> answer(sent)));
+  }
+
+  /** Returns what releases the bytes. */
+  private Runnable reserve(Caller caller, long bytes) {
+    String user = caller.principal().name();
+    if (bytesInProgress + bytes > MAX_BYTES_IN_PROGRESS
+        || bytesByUser.getOrDefault(user, 0L) + bytes > MAX_BYTES_OF_USER) {
+      throw new Refused(
+          Refused.Kind.TOO_MANY_ATTEMPTS,
+          "Nothing was written: too many records wait for the cluster or for a quota. Try again later.");
+    }
+    bytesInProgress += bytes;
+    bytesByUser.merge(user, bytes, Long::sum);
+    return () -> {
+      bytesInProgress -= bytes;
+      bytesByUser.computeIfPresent(user, (same, held) -> held == bytes ? null : held - bytes);
+    };
+  }
+
+  private List<Future<SentRecord>> sendAll(Gofka client, Request request, List<Entry> records) {
+    String name = request.topic();
+    requirePartitions(name, records);
+    Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
+    Runnable release = reserve(request.caller(), (long) BYTES_OF_RECORD * records.size());
+    Map<OptionalLong, Optional<String>> obstacles = new HashMap<>();
+    List<Future<SentRecord>> sent = new ArrayList<>();
+    for (Entry entry : records) {
+      OptionalLong partition = checks.partition(name, entry.partition(), entry.key());
+      Optional<String> obstacle =
+          obstacles.computeIfAbsent(partition, first -> checks.ofPartition(name, first, null));
+      NewRecord record = topic.record(entry.key(), entry.value());
+      sent.add(
+          obstacle.isPresent()
+              ? Future.failedFuture(
+                  Refused.unavailable("The record was not written. " + obstacle.get()))
+              : Gofka.toFuture(
+                  client.send(
+                      partition.isEmpty()
+                          ? record
+                          : record.partition((int) partition.getAsLong()))));
+    }
+    Future.join(sent).onComplete(over -> release.run());
+    return sent;
+  }
+
+  private void requirePartitions(String topic, List<Entry> records) {
+    int count = checks.partitions(topic);
+    if (count == 0) {
+      throw ProxyCodes.refusal(ProxyCodes.TOPIC_NOT_FOUND, "There is no topic " + topic + ".");
+    }
+    for (Entry entry : records) {
+      if (entry.partition().orElse(0) >= count) {
+        throw ProxyCodes.refusal(
+            ProxyCodes.PARTITION_NOT_FOUND,
+            "%s has no partition %s, only 0 to %s."
+                .formatted(topic, entry.partition().getAsLong(), count - 1));
+      }
+    }
+  }
+
+  static JsonObject answer(List<Future<SentRecord>> sent) {
+    return JsonObject.of(
+            "offsets", new JsonArray(sent.stream().map(ProxyProducer::outcome).toList()))
+        .putNull("key_schema_id")
+        .putNull("value_schema_id");
+  }
+
+  private static JsonObject outcome(Future<SentRecord> sent) {
+    if (!sent.isComplete()) {
+      return failure(
+          ProxyCodes.RETRIABLE_KAFKA_ERROR,
+          "The cluster has not confirmed the record for "
+              + WAIT_MS / 1_000
+              + " s. It can still be written within two minutes.");
+    }
+    if (sent.succeeded()) {
+      return JsonObject.of("partition", sent.result().partition(), "offset", sent.result().offset())
+          .putNull("error_code")
+          .putNull("error");
+    }
+    Refused refused = Failures.refusal(sent.cause(), "The record was not written");
+    return switch (refused.kind()) {
+      case NO_ANSWER ->
+          failure(
+              ProxyCodes.RETRIABLE_KAFKA_ERROR,
+              "The record may have been written. " + refused.getMessage());
+      case FORBIDDEN, UNAVAILABLE -> failure(ProxyCodes.of(refused), refused.getMessage());
+      default -> failure(ProxyCodes.KAFKA_ERROR, String.valueOf(sent.cause().getMessage()));
+    };
+  }
+
+  private static JsonObject failure(int code, String message) {
+    return new JsonObject()
+        .putNull("partition")
+        .putNull("offset")
+        .put("error_code", code)
+        .put("error", message);
+  }
+}

@@ -1,0 +1,135 @@
+package io.gofka.dashboard.web;
+
+import io.gofka.dashboard.call.Access;
+import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.CallsShell;
+import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.call.Rights;
+import io.gofka.dashboard.proxy.ProxyBody.Format;
+import io.gofka.dashboard.proxy.ProxyCodes;
+import io.gofka.dashboard.proxy.ProxyProducer;
+import io.gofka.platform.security.Operation;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The routes of Confluent's REST Proxy v2 that produce. They are below the HTTP API's root, so that
+ * its login, origin check and body limit apply.
+ */
+record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) {
+  static final String PATH = HttpApi.ROOT + "rest-proxy";
+
+  private static final String MEDIA_TYPE = "application/vnd.kafka.v2+json";
+  private static final Pattern ROUTE =
+      Pattern.compile(PATH + "/topics/([^/]+)(?:/partitions/(\\d{1,10}))?/?");
+  private static final Pattern CONTENT_TYPE =
+      Pattern.compile(
+          "(?i)application/vnd\\.kafka(?:(\\.json)|\\.binary)?\\.v2\\+json *(?:; *charset=\"?utf-?8\"?)?");
+  private static final List<Field> FIELDS =
+      List.of(Field.required("topic", Field.Type.TEXT, "Name of the topic."));
+
+  void answer(RoutingContext context) {
+    try {
+      send(request(context))
+          .onComplete(body -> end(context, 200, body), cause -> refuse(context, (Refused) cause));
+    } catch (Refused refused) {
+      refuse(context, refused);
+    }
+  }
+
+  /** As a call, it gets the check of permissions, the time limit and the audit log. */
+  private Future<JsonObject> send(ProxyProducer.Request request) {
+    rights.require(Access.COMMAND, "Sending records");
+    var call =
+        new Call(
+            "records.produce",
+            "POST",
+            PATH,
+            Access.COMMAND,
+            Permission.onTopic(Operation.WRITE),
+            "Sends records.",
+            FIELDS,
+            allowed -> producer.send(request));
+    return calls.answer(call, JsonObject.of("topic", request.topic()), request.caller());
+  }
+
+  private static ProxyProducer.Request request(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    Matcher route = ROUTE.matcher(context.normalizedPath());
+    boolean exists = route.matches();
+    if (!exists || !request.method().equals(HttpMethod.POST)) {
+      if (exists) {
+        context.response().putHeader(HttpHeaders.ALLOW, "POST");
+      }
+      throw new Refused(
+          exists ? Refused.Kind.WRONG_METHOD : Refused.Kind.NOT_FOUND,
+          OwnPage.printable(request.method() + " " + request.path())
+              + " is not supported. Of the REST Proxy, Gofka has only POST /topics/{topic} and POST /topics/{topic}/partitions/{partition}.");
+    }
+    if (request.query() != null && !request.query().isEmpty()) {
+      throw Refused.badRequest(
+          "The query " + OwnPage.printable(request.query()) + " is not supported. Leave it out.");
+    }
+    return new ProxyProducer.Request(
+        LoginRoutes.caller(context),
+        route.group(1),
+        route.group(2) == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(Long.parseLong(route.group(2))),
+        format(request),
+        context.body().length() > 0 ? context.body().buffer() : Buffer.buffer());
+  }
+
+  private static Format format(HttpServerRequest request) {
+    String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
+    if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+      throw new Refused(
+          Refused.Kind.WRONG_TYPE,
+          "Content-Encoding: "
+              + OwnPage.printable(encoding)
+              + " is not supported. Send the body uncompressed.");
+    }
+    String given =
+        Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_TYPE), "(none)");
+    Matcher type = CONTENT_TYPE.matcher(given);
+    if (!type.matches()) {
+      throw new Refused(
+          Refused.Kind.WRONG_TYPE,
+          "Content-Type: "
+              + OwnPage.printable(given)
+              + " is not supported. Use application/vnd.kafka.json.v2+json or application/vnd.kafka.binary.v2+json.");
+    }
+    return type.group(1) == null ? Format.BINARY : Format.JSON;
+  }
+
+  static void refuse(RoutingContext context, Refused cause) {
+    int code = ProxyCodes.of(cause);
+    end(
+        context,
+        ProxyCodes.status(code),
+        JsonObject.of("error_code", code, "message", cause.getMessage()));
+  }
+
+  private static void end(RoutingContext context, int status, JsonObject body) {
+    String accepted = String.valueOf(context.request().getHeader(HttpHeaders.ACCEPT));
+    boolean plain = accepted.contains("application/json") && !accepted.contains(MEDIA_TYPE);
+    context
+        .response()
+        .setStatusCode(status)
+        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+        .putHeader(HttpHeaders.CONTENT_TYPE, plain ? "application/json" : MEDIA_TYPE);
+    Answers.end(context, body.toBuffer());
+  }
+}

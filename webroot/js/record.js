@@ -5,7 +5,7 @@ import { call, now } from './feed.js';
 import { ago, count, moment, plural, size } from './format.js';
 import { gap } from './gaps.js';
 import { read, show } from './json.js';
-import { looks, messagesAt } from './messages/query.js';
+import { chosenSchemas, looks, messagesAt } from './messages/query.js';
 import { copy, note, sentences, state as stateWord, toast } from './parts.js';
 import { addressOfSubject } from './schemas.js';
 import { withQuery } from './topic.js';
@@ -44,7 +44,7 @@ function hexRows(bytes) {
 export async function load(record, of, json) {
   const parts = [];
   for (let from = 0, all = 1; from < all;) {
-    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), isolation: record.isolation, of, json, from });
+    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), isolation: record.isolation, of, json, from, ...(json && record.schemas) });
     const bytes = Uint8Array.from(atob(part.base64), one => one.charCodeAt(0));
     parts.push(bytes);
     all = part.size;
@@ -86,7 +86,7 @@ export const linkTo = ({ topic, partition, offset }, query = {}) => messagesAt(t
 const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.json ? plain(data.json, looked) : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
 
 const schemaName = ({ subject, version, label }) => (subject ? html`<a href=${addressOfSubject(subject, { version })}>${label}</a>` : label);
-const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd>${schema.problem ? stateWord('warn', schema.label) : schemaName(schema)}${schema.problem ? schema.problem === 'unknown' ? nothing : html`<br><span class="quiet">${schema.problem}</span>` : schema.subject ? html` <span class="quiet">(id ${schema.id}${schema.message ? `, ${schema.message}` : ''})</span>` : nothing}</dd>` : nothing);
+const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd>${schema.problem ? stateWord('warn', schema.label) : schemaName(schema)}${schema.problem ? schema.problem === 'unknown' ? nothing : html`<br><span class="quiet">${schema.problem}</span>` : schema.id === undefined ? html` <span class="quiet">(chosen${schema.message ? `, ${schema.message}` : ''})</span>` : schema.subject ? html` <span class="quiet">(id ${schema.id}${schema.message ? `, ${schema.message}` : ''})</span>` : nothing}</dd>` : nothing);
 
 /** The panel of a record. Remembers how its value is shown. */
 export class RecordPanel {
@@ -99,7 +99,7 @@ export class RecordPanel {
 
   /** `query` and `columns` are those of the list. `readers`: positions of the groups in this partition, `{ group: offset }`, or undefined while unknown. */
   show(found, query, columns, readers) {
-    const record = { ...found, isolation: query.isolation }, looked = query.q;
+    const record = { ...found, isolation: query.isolation, schemas: chosenSchemas(query) }, looked = query.q;
     return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record, query)))}>Copy link</button></header>
       <div class="pad">
         <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd>${schemaFact('Key schema', record.key)}${schemaFact('Schema', record.value)}<dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>

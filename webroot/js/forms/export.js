@@ -41,7 +41,7 @@ export function open({ topic, query }) {
         run.bytes += pieces.at(-1).size;
         run.records += step.records;
         run.remark += leftOut(step);
-        if (step.registry && !run.remark.includes(NO_SCHEMAS)) run.remark += `${NO_SCHEMAS} ${step.registry} `;
+        if ((step.registry || step.misfit) && !run.remark.includes(NO_SCHEMAS)) run.remark += `${NO_SCHEMAS} ${step.registry ?? step.misfit} `;
         rest = step.rest;
         draw();
       }

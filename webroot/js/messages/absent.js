@@ -36,6 +36,7 @@ export function gaps(name, query, found, isEmpty) {
   const holds = query.isolation !== 'read_uncommitted' && (isTail(query) ? lasts : held && (found.total || !isEmpty));
   return html`${offline.length && (found.total || !isEmpty || isTail(query)) ? note('warn', withoutLeader(offline), `${offline.length === 1 ? 'Its' : 'Their'} records are missing here. The page Doctor names the cause.`) : nothing}
     ${found.bucket ? note('warn', ...sentences(`${found.bucket} ${found.state === 'failed' ? 'Search again later.' : 'The list goes on by itself when they arrive.'}`)) : nothing}
+    ${found.misfit ? note('warn', 'Records that don’t fit the chosen schema are shown and searched as bytes.', found.misfit) : nothing}
     ${found.registry ? note('warn', 'Some records are shown and searched as bytes, because their schema is missing.', found.registry) : nothing}
     ${holds ? note(lasts ? 'warn' : '', heldBack(found), holders(found), uncommitted(name, query)) : nothing}
     ${query.isolation === 'read_uncommitted' ? note('', 'Records of open and aborted transactions are included.', 'Consumers of committed records don’t get them.') : nothing}`;

@@ -15,8 +15,16 @@ export const isTail = query => query.tail === '1';
 export const isFiltered = query => Boolean(query.q?.trim() || query.key || query.filter?.trim());
 export const isOldestFirst = query => !isTail(query) && (query.order ? query.order === 'oldest' : Boolean(query.offset));
 
+const SCHEMA_FIELD = /^(key|value)(Subject|Version|File|Message)$/;
+
+/** The parts of a query that choose schemas for records without a schema id. */
+export const chosenSchemas = query => Object.fromEntries(Object.entries(query).filter(([name, value]) => SCHEMA_FIELD.test(name) && value));
+
+/** The subject or file that is chosen for a `part`, which is “key” or “value”. */
+export const chosenName = (query, part) => query[`${part}Subject`] || query[`${part}File`]?.replace(/@[^@]*$/, '');
+
 /** What decides how records are read and shown, but not which ones. */
-export const looks = ({ columns, keyFormat, valueFormat, isolation }) => ({ columns, keyFormat, valueFormat, isolation });
+export const looks = ({ columns, keyFormat, valueFormat, isolation, ...rest }) => ({ columns, keyFormat, valueFormat, isolation, ...chosenSchemas(rest) });
 
 /** What the node is asked for. The times of a filter are this computer's, unless the address names a zone. */
 export const selection = ({ tail, at, ...asked }) => ({ ...asked, zone: asked.zone ?? (/\btime/i.test(asked.filter ?? '') ? Intl.DateTimeFormat().resolvedOptions().timeZone : '') });
@@ -35,15 +43,16 @@ export function queryIn(form, before, tail) {
   const { where, from, until, offset, ...same } = Object.fromEntries(new FormData(form));
   const time = text => (text ? new Date(text).toISOString().replace('.000', '') : '');
   const range = where === 'time' ? { from: time(from), until: time(until) } : where === 'offset' ? { offset: offset.trim() } : { from: where };
-  return { ...selection({ ...same, zone: same.filter === before.filter ? before.zone : undefined }), ...(tail ? { tail: '1' } : { ...range, order: before.order }) };
+  const schemas = Object.entries(chosenSchemas(before)).filter(([name]) => ['', 'json'].includes(same[name.replace(SCHEMA_FIELD, '$1Format')]));
+  return { ...selection({ ...same, ...Object.fromEntries(schemas), zone: same.filter === before.filter ? before.zone : undefined }), ...(tail ? { tail: '1' } : { ...range, order: before.order }) };
 }
 
 const text = (label, name, value, hint, kind = 'grow') => html`<label class="field ${kind}"><span>${label}</span><input name=${name} placeholder=${hint} size="10" autocomplete="off" spellcheck="false" .value=${value ?? ''}></label>`;
 const select = (label, name, list, value = '') => html`<label class="field"><span>${label}</span><select name=${name} data-at-once>${list.map(one => (Array.isArray(one) ? one : [one, one])).map(([id, words]) => html`<option value=${id} .selected=${id === value}>${words}</option>`)}</select></label>`;
 
 /** `where` is the choice under “From”. `on` has `search(form, tail)`, and `where(choice)`. */
-export function searchForm(query, where, partitions, on) {
-  const tailing = isTail(query);
+export function searchForm(topic, query, where, partitions, on) {
+  const tailing = isTail(query), schemas = ['key', 'value'].map(part => chosenName(query, part)).filter(Boolean).join(', ');
   const changed = ({ target }) => (target.name === 'where' ? on.where(target.value) : 'atOnce' in target.dataset && on.search(target.form, tailing));
   return html`<form class="bar query" role="search" @submit=${event => { event.preventDefault(); on.search(event.target, false); }} @change=${changed}>
     <label class="field grow"><span>Contains</span><input data-search name="q" autocomplete="off" spellcheck="false" .value=${query.q ?? ''} aria-label="Text in key, value or headers"></label>
@@ -57,5 +66,6 @@ export function searchForm(query, where, partitions, on) {
     <button class="btn ${tailing ? 'main' : ''}" id="tail" type="button" aria-pressed=${tailing} @click=${event => on.search(event.target.form, !tailing)}>${tailing ? 'Stop tail' : 'Tail'}</button>
     <div class="bar second">${text('Filter', 'filter', query.filter, 'value.status = FAILED and value.amount > 100', 'grow most')}${text('Columns', 'columns', query.columns, 'value.status, headers.source')}</div>
     <div class="bar second">${select('Keys as', 'keyFormat', formats, query.keyFormat)}${select('Values as', 'valueFormat', formats, query.valueFormat)}
-      ${select('Records', 'isolation', [['', 'committed'], ['read_uncommitted', 'also uncommitted']], query.isolation)}</div></form>`;
+      ${select('Records', 'isolation', [['', 'committed'], ['read_uncommitted', 'also uncommitted']], query.isolation)}
+      <a class="btn chosen" href=${withQuery('#decode', { topic })}><span>${schemas ? `Schema: ${schemas}` : 'Choose a schema'}</span></a></div></form>`;
 }

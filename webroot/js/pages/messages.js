@@ -7,7 +7,7 @@ import { count, plural, zone } from '../format.js';
 import { Markers } from '../markers.js';
 import { gaps, whyEmpty } from '../messages/absent.js';
 import { progress, tailHead } from '../messages/progress.js';
-import { formAt, isFiltered, isOldestFirst, isTail, messagesAt, queryIn, searchForm, selection, startOf } from '../messages/query.js';
+import { chosenSchemas, formAt, isFiltered, isOldestFirst, isTail, messagesAt, queryIn, searchForm, selection, startOf } from '../messages/query.js';
 import { css, health, listedTime, loading, note, partition, sentences } from '../parts.js';
 import { marked, RecordPanel } from '../record.js';
 import { isHeld, SteadyRows } from '../steady.js';
@@ -85,7 +85,7 @@ export function open(main, place) {
     stopPositions = watch('positions', { topic: name, p }, state => { positions = state.groups; draw(); });
     draw();
     try {
-      const answer = await call('record', { topic: name, partition: p, offset, isolation, keyFormat, valueFormat });
+      const answer = await call('record', { topic: name, partition: p, offset, isolation, keyFormat, valueFormat, ...chosenSchemas(query) });
       if (chosen === next) record = answer;
     } catch (cause) {
       if (chosen === next) { record = undefined; refused = cause.message; }
@@ -108,7 +108,7 @@ export function open(main, place) {
       <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
         <div class="bar actions">${flowButton(name)}${sendButton(name, topic, 'main')}</div></section>
       ${tabs(name, 'Messages')}
-      ${searchForm(query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}
+      ${searchForm(name, query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}
       ${failure ? note('bad', ...sentences(failure)) : nothing}
       <div class="cols browse" ?hidden=${failure && !found}><section class="panel found">${found ? results() : nothing}</section>
         <aside class="panel record" aria-label="Chosen record">${chosenMarker() ? RecordPanel.marker(chosenMarker()) : refused ? RecordPanel.failure(refused) : record ? panel.show(record, query, found?.columns, positions) : chosen ? loading(5) : html`<p class="pad quiet">Choose a record to see all of it.</p>`}</aside></div>`, main);
@@ -141,7 +141,7 @@ export function open(main, place) {
       ${found.more && found.state === 'enough' ? html`<div class="pad foot"><button class="btn tiny" type="button" @click=${() => steer({ more: true })}>${oldestFirst() ? 'Newer' : 'Older'} records</button></div>` : nothing}`;
   }
 
-  const cell = (data, schema) => (data === undefined ? html`<span class="quiet">none</span>` : data.hex === undefined ? marked(data, query.q) : html`${schema ? html`<span class="quiet">${schema}: </span>` : nothing}0x${data.hex}`);
+  const cell = (data, schema) => (data === undefined ? html`<span class="quiet">none</span>` : html`${schema && (data.hex !== undefined || schema.endsWith(", doesn't fit")) ? html`<span class="quiet">${schema}: </span>` : nothing}${data.hex === undefined ? marked(data, query.q) : `0x${data.hex}`}`);
   const columns = () => found.columns ?? [];
   const valueCells = one => (one.marker ? html`<td class="v" colspan=${columns().length || 1}>${one.marker} marker of producer ${one.producerId}</td>`
     : columns().length ? columns().map(column => html`<td class="v">${one.cells?.[column] === undefined ? html`<span class="quiet">–</span>` : cell(one.cells[column])}</td>`)

@@ -118,6 +118,7 @@ class RequiredPermissionsTest {
         record.markers RECORDS: READ TOPIC t
         record.send COMMAND: WRITE TOPIC t
         records.export RECORDS: READ TOPIC t
+        records.schema RECORDS: READ TOPIC t
         scenarios.list FIGURES: nothing
         scenarios.run COMMAND: chaos.users, DESCRIBE all
         schema FIGURES: nothing

@@ -17,12 +17,14 @@ import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.common.HeapShare;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.inspect.BadDataException;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordFilter;
 import io.gofka.tools.inspect.RecordPrinter;
 import io.gofka.tools.inspect.RecordSchemas;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.Cancellable;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -54,6 +56,7 @@ import picocli.CommandLine.Option;
       "  gofka consume orders --follow                 new records, until Ctrl-C",
       "  gofka consume orders --last 10 --format '%%p@%%o %%k: %%s\\n'",
       "  gofka consume orders --filter 'value.amount > 100' --csv",
+      "  gofka consume orders --key A-17 --value-schema-file order.proto",
       "  gofka consume orders --from 1h --to 30m --json",
       "  gofka consume orders --group billing          from the group's offsets"
     })
@@ -68,6 +71,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Mixin private FormatOptions formats;
   @Mixin private TopicChoice topics;
   @Mixin private OutputOptions output;
+  @Mixin private ChosenSchemaOptions schemas;
   @Mixin private RegistryOptions registry;
 
   @Option(
@@ -114,6 +118,13 @@ public final class ConsumeCommand implements Callable<Integer> {
   private String filter = "";
 
   @Option(
+      names = {"-k", "--key"},
+      paramLabel = "KEY",
+      description =
+          "Only records with exactly this key, in --key-format. All partitions are searched.")
+  private String key;
+
+  @Option(
       names = "--isolation-level",
       paramLabel = "LEVEL",
       description =
@@ -131,7 +142,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       names = {"-g", "--group"},
       paramLabel = "GROUP",
       description =
-          "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the records that it has read, also those that --search or --filter hide.")
+          "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the records that it has read, also those that --key, --search or --filter hide.")
   private String group;
 
   private Tools tools;
@@ -145,15 +156,29 @@ public final class ConsumeCommand implements Callable<Integer> {
     topics.check(connection);
     checkCombinations();
     registry.check(connection);
+    Promise<Tools> connected = Promise.promise();
+    var named =
+        connection.checked(
+            () ->
+                schemas.load(
+                    connection,
+                    formats,
+                    () -> connected.future().compose(ready -> registry.find(connection, ready))));
     var decoder =
         new RecordDecoder(formats.key(), formats.value())
+            .with(named)
             .with(
                 new RecordSchemas(
                     () -> registry.find(connection, tools),
                     Clock.SYSTEM,
                     connection.timeout().toMillis()));
     printer = connection.checked(() -> output.printer(connection, formats, decoder));
-    var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
+    // The key says nothing about the partition: producers have their own partitioners, and
+    // partitions may have been added.
+    var chosen =
+        connection
+            .checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()))
+            .withKey(Optional.ofNullable(key), formats.key());
     if (group != null && chosen.filters()) {
       connection
           .err()
@@ -177,6 +202,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         isolationLevel == null ? Map.of() : Map.of(ISOLATION_LEVEL, isolationLevel),
         kafka -> {
           tools = Tools.of(kafka);
+          connected.complete(tools);
+          connection.check(() -> RegistryOptions.await(named.loaded()));
           try {
             return read(kafka, start, stop);
           } catch (IOException failure) {
@@ -217,7 +244,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     long most = limit == null ? Long.MAX_VALUE : limit;
     if (new PrintRun(printer, wanted, StandardStreams.out(), most).run(source, kafka)) {
-      if (!filter.isEmpty() && !matched && examined.get() > 0) {
+      if ((key != null || !filter.isEmpty()) && !matched && examined.get() > 0) {
         connection.err().println("No match among " + Counts.of(examined.get(), "record") + ".");
       }
       watch.tellWhatIsHeldBack();
@@ -307,6 +334,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     checkPositive("--limit", limit);
     checkPositive("--last", last);
+    if (key != null) {
+      try {
+        formats.key().read(key);
+      } catch (BadDataException wrong) {
+        throw connection.mistake("--key is " + wrong.getMessage());
+      }
+    }
   }
 
   private void checkPositive(String option, Long number) {

@@ -34,14 +34,20 @@ public final class SchemaNotes {
     this.namesSchemas = namesSchemas;
     this.notes = notes;
     decoder.schemas().ifPresent(schemas -> schemas.onAmbiguous(this::tellAmbiguity));
+    decoder
+        .chosen()
+        .onMisfit(
+            where ->
+                notes.accept(
+                    Printable.of(where) + " Such records are printed and searched as bytes."));
   }
 
   private void tellAmbiguity(SchemaText text) {
-    if (ambiguous.size() < MAX_NOTES && ambiguous.add(text.id())) {
+    if (ambiguous.size() < MAX_NOTES && ambiguous.add(text.id().orElseThrow())) {
       notes.accept(
           Printable.of(
               "A record with schema %s is ambiguous, and such records are printed and searched as bytes. %s"
-                  .formatted(text.id(), text.problem().orElseThrow().reason())));
+                  .formatted(text.id().orElseThrow(), text.problem().orElseThrow().reason())));
     }
   }
 
@@ -65,9 +71,8 @@ public final class SchemaNotes {
 
   private void tell(KafkaRecord<?, ?> record, String part, Supplier<Optional<SchemaText>> schema) {
     Optional<SchemaText> found = told.size() < MAX_NOTES ? schema.get() : Optional.empty();
-    if (found.isPresent()
-        && !ambiguous.contains(found.get().id())
-        && told.add(part + found.get().id())) {
+    Optional<SchemaId> id = found.flatMap(SchemaText::id);
+    if (id.isPresent() && !ambiguous.contains(id.get()) && told.add(part + id.get())) {
       String why = found.get().problem().map(problem -> " (" + problem.reason() + ")").orElse("");
       notes.accept(
           Printable.of(

@@ -51,7 +51,7 @@ record JsonLines(
           "topic partition offset timestamp key keyFormat keySchema keyJson value valueFormat valueSchema valueJson headers tstype ts broker payload"
               .split(" ", -1));
   private static final Set<String> SCHEMA_FIELDS =
-      Set.of("id", "guid", "subject", "version", "message", "problem");
+      Set.of("id", "guid", "subject", "version", "file", "message", "problem");
   private static final Set<String> HEADER_FIELDS = Set.of("name", "key", "value", "valueFormat");
 
   /** How {@link JsonPrinter} writes Kafka's -1. */

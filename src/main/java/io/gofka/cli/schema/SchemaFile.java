@@ -1,21 +1,12 @@
 package io.gofka.cli.schema;
 
 import static io.gofka.cli.schema.RegistryOptions.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.cli.ServerRunner;
-import io.gofka.cli.StandardStreams;
-import io.gofka.cli.record.ToUtf8;
 import io.gofka.schema.Registry;
 import io.gofka.schema.SchemaType;
-import io.gofka.schema.language.SchemaLimits;
 import io.gofka.tools.schema.Draft;
 import io.gofka.tools.schema.Subjects;
-import java.io.FileInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -49,19 +40,7 @@ abstract class SchemaFile extends SchemaAction {
   final Draft draft() {
     var language =
         Optional.ofNullable(type).map(it -> Subjects.constant(SchemaType.values(), "type", it));
-    try (InputStream in = file.equals("-") ? StandardStreams.in() : new FileInputStream(file)) {
-      byte[] bytes = ToUtf8.of(in, Optional.empty()).readNBytes(SchemaLimits.MAX_BYTES + 1);
-      if (bytes.length > SchemaLimits.MAX_BYTES) {
-        throw connection.mistake(
-            "A schema may have " + SchemaLimits.MAX_BYTES + " bytes, and " + file + " has more");
-      }
-      String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return new Draft(file, text, language, references);
-    } catch (CharacterCodingException noText) {
-      throw connection.mistake("The file " + file + " is not in UTF-8. Save it as that");
-    } catch (IOException unreadable) {
-      throw connection.mistake("The file can't be read: " + unreadable.getMessage());
-    }
+    return new Draft(file, SchemaInput.read(connection, file), language, references);
   }
 
   @Command(

@@ -28,6 +28,10 @@ final class AvroChecker {
     if (schema.getType() == Schema.Type.BYTES) {
       return; // Confluent's serializers write no length here.
     }
+    checkBare(schema, bytes, offset);
+  }
+
+  static void checkBare(Schema schema, byte[] bytes, int offset) {
     try {
       AvroChecker checker = new AvroChecker(bytes, offset);
       checker.value(schema, 0);

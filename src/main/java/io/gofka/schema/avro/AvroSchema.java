@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.gofka.schema.language.BareReader;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
@@ -46,6 +47,10 @@ public final class AvroSchema implements ParsedSchema {
     try {
       return parser.parse(text);
     } catch (RuntimeException e) { // Avro throws many kinds, NullPointerException among them.
+      Optional<String> plain = NamesInBraces.unwrap(text);
+      if (plain.isPresent()) {
+        return parse(parser, plain.get(), place);
+      }
       throw new IllegalArgumentException(place + ParseFailure.explain(text, e), e);
     }
   }
@@ -126,5 +131,10 @@ public final class AvroSchema implements ParsedSchema {
   @Override
   public void check(byte[] bytes, int payloadOffset) {
     AvroChecker.check(schema, bytes, payloadOffset);
+  }
+
+  @Override
+  public BareReader bareReader(Optional<String> message) {
+    return BareAvro.reader(schema, message);
   }
 }

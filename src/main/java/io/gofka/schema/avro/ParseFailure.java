@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Explains why Avro's parser has refused a text. Its messages don't name the field. */
 final class ParseFailure {
   private static final String UNDEFINED = "Undefined schema: ";
-  private static final List<String> TYPES =
+  static final List<String> TYPES =
       List.of(
           "null boolean int long float double bytes string record error enum fixed array map"
               .split(" ", -1));
@@ -47,9 +47,6 @@ final class ParseFailure {
     JsonNode type = schema.isObject() ? schema.path("type") : schema;
     if (type.isTextual() && !TYPES.contains(type.asText())) {
       String unknown = place + " has the unknown type " + JsonText.quoted(type) + ". ";
-      if (schema.isObject() && message.contains("MUST be a primitive")) {
-        return Stream.of(unknown + "In braces, the types are " + String.join(", ", TYPES) + ".");
-      }
       return isUndefined(type.asText())
           ? Stream.of(unknown + "Correct the name, define the type, or add a reference.")
           : Stream.empty();

@@ -1,6 +1,9 @@
 package io.gofka.schema.language;
 
-/** The indexes in a Protobuf payload can mean several messages, and its fields don't decide. */
+/**
+ * A Protobuf payload can be several messages: it has no indexes, or they and its fields don't
+ * decide.
+ */
 public final class AmbiguousMessageException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

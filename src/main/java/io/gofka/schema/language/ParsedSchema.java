@@ -116,4 +116,20 @@ public interface ParsedSchema {
   default boolean hasRecordName(String fullName) {
     return name().equals(Optional.of(fullName));
   }
+
+  /**
+   * @param message which of the schema's messages the data is; empty if there is no choice
+   * @throws IllegalArgumentException when the message is unknown, or must be named
+   */
+  default BareReader bareReader(Optional<String> message) {
+    if (message.isPresent()) {
+      throw new IllegalArgumentException("The schema has no messages to choose from.");
+    }
+    return new BareReader(
+        message,
+        data -> {
+          check(data, 0);
+          return toJson(data, 0);
+        });
+  }
 }

@@ -120,6 +120,14 @@ final class ProtoReader {
     return Validity.checked(link());
   }
 
+  static List<String> importsOf(String text) {
+    ProtoFileElement parsed = parse(ProtoScanner.prepare(text));
+    return Stream.of(parsed.getImports(), parsed.getPublicImports(), parsed.getWeakImports())
+        .flatMap(List::stream)
+        .map(name -> utf8(name))
+        .toList();
+  }
+
   private static ProtoFileElement parse(String prepared) {
     try {
       return ProtoParser.Companion.parse(Location.get(""), prepared);

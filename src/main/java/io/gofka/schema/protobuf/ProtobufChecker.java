@@ -10,6 +10,7 @@ import io.gofka.schema.language.Utf8;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class ProtobufChecker {
   private static final int END_OF_INPUT = 0;
+  private static final long MAX_UINT32 = 0xffff_ffffL;
 
   private final Symbols symbols;
   private final Map<Descriptor, List<FieldDescriptor>> requiredFields = new ConcurrentHashMap<>();
@@ -40,7 +42,7 @@ final class ProtobufChecker {
     List<IllegalArgumentException> misfits = new ArrayList<>();
     for (MessageIndexes.Found candidate : candidates) {
       try {
-        check(candidate.type(), bytes, candidate.offset());
+        check(candidate.type(), new Reading(bytes, candidate.offset(), false));
         return;
       } catch (IllegalArgumentException misfit) {
         misfits.add(misfit);
@@ -49,8 +51,15 @@ final class ProtobufChecker {
     throw misfits.get(0);
   }
 
-  private void check(Descriptor type, byte[] bytes, int offset) {
-    Reading reading = new Reading(bytes, offset);
+  /**
+   * Also refuses what a parser drops without a word, since that is a sign of another schema: the
+   * high bits of a number, and all but the last value of a field or oneof.
+   */
+  void checkBare(Descriptor type, byte[] bytes) {
+    check(type, new Reading(bytes, 0, true));
+  }
+
+  private static void check(Descriptor type, Reading reading) {
     try {
       reading.message(type, END_OF_INPUT);
     } catch (IOException malformed) {
@@ -61,10 +70,12 @@ final class ProtobufChecker {
   private final class Reading {
     private final byte[] bytes;
     private final int offset;
+    private final boolean refusesLoss;
     private final CodedInputStream in;
     private final List<FieldDescriptor> path = new ArrayList<>();
 
-    Reading(byte[] bytes, int offset) {
+    Reading(byte[] bytes, int offset, boolean refusesLoss) {
+      this.refusesLoss = refusesLoss;
       this.bytes = bytes;
       this.offset = offset;
       this.in = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
@@ -80,12 +91,18 @@ final class ProtobufChecker {
               type,
               first -> first.getFields().stream().filter(FieldDescriptor::isRequired).toList());
       Set<FieldDescriptor> missing = required.isEmpty() ? Set.of() : new LinkedHashSet<>(required);
+      Set<Object> seen = refusesLoss ? new HashSet<>() : Set.of();
       for (int tag = in.readTag(); tag != endTag; tag = in.readTag()) {
         if (tag == END_OF_INPUT) {
           throw new EOFException();
         }
         FieldDescriptor field = fieldOf(type, WireFormat.getTagFieldNumber(tag));
         path.add(field);
+        if (refusesLoss
+            && !field.isRepeated()
+            && !seen.add(field.getContainingOneof() == null ? field : field.getContainingOneof())) {
+          throw misfit("has several values, but is not repeated");
+        }
         field(field, WireFormat.getTagWireType(tag));
         path.remove(path.size() - 1);
         if (!missing.isEmpty()) {
@@ -141,14 +158,26 @@ final class ProtobufChecker {
           }
         }
         case ENUM -> {
-          int number = in.readEnum();
+          int number = (int) number(field, Integer.MIN_VALUE, Integer.MAX_VALUE);
           if (field.getEnumType().isClosed()
               && field.getEnumType().findValueByNumber(number) == null) {
             throw misfit("has the number " + number + ", which its enum lacks");
           }
         }
+        case BOOL -> number(field, 0, 1);
+        case INT32 -> number(field, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        case UINT32, SINT32 -> number(field, 0, MAX_UINT32);
         default -> in.skipField(field.getLiteType().getWireType());
       }
+    }
+
+    private long number(FieldDescriptor field, long min, long max) throws IOException {
+      long number = in.readRawVarint64();
+      if (refusesLoss && (number < min || number > max)) {
+        throw misfit(
+            "has a number beyond the range of " + field.getType().name().toLowerCase(Locale.ROOT));
+      }
+      return number;
     }
 
     IllegalArgumentException misfit(String reason) {

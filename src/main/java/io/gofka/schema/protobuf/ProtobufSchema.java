@@ -3,6 +3,8 @@ package io.gofka.schema.protobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.gofka.schema.language.AmbiguousMessageException;
+import io.gofka.schema.language.BareReader;
 import io.gofka.schema.language.Match;
 import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
@@ -259,5 +261,32 @@ public final class ProtobufSchema implements ParsedSchema {
         .find(fullName, Descriptor.class)
         .filter(type -> type.getFile().getName().equals(FILE_NAME))
         .isPresent();
+  }
+
+  @Override
+  public BareReader bareReader(Optional<String> message) {
+    List<Descriptor> all = fileOfRecords().getMessageTypes();
+    if (message.isEmpty() && all.size() > 1) {
+      throw new AmbiguousMessageException(
+          "The schema has the messages %s. Name the message of the records."
+              .formatted(Symbols.some(all, Descriptor::getFullName)));
+    }
+    Descriptor type = message(message.or(this::name).orElse(""));
+    return new BareReader(
+        Optional.of(type.getFullName()),
+        data -> {
+          checker.checkBare(type, data);
+          return MessageToJson.convert(symbols, type, ByteString.copyFrom(data));
+        });
+  }
+
+  /**
+   * The names of the files that a .proto text imports.
+   *
+   * @throws IllegalArgumentException with the place and the cause
+   */
+  public static List<String> importsOf(String text) {
+    SchemaLimits.check("It", text);
+    return ProtoReader.importsOf(text);
   }
 }

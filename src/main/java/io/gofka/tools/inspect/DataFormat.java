@@ -180,6 +180,11 @@ public enum DataFormat {
         : print(bytes).map(text -> text.getBytes(StandardCharsets.UTF_8)).orElse(bytes);
   }
 
+  /** Whether data with a schema is shown as JSON in this format. */
+  public boolean allowsSchema() {
+    return this == AUTO || this == JSON;
+  }
+
   /** The format in which {@link #AUTO} writes these bytes; for the others, themselves. */
   public DataFormat chosenFor(byte[] bytes) {
     if (this != AUTO) {

@@ -28,6 +28,15 @@ public final class RecordFilter {
         filter.isBlank() ? Optional.empty() : Optional.of(FilterParser.parse(filter, zone)));
   }
 
+  /** Only the records with this key, as the format prints or reads it. */
+  public RecordFilter withKey(Optional<String> key, DataFormat format) {
+    if (key.isEmpty()) {
+      return this;
+    }
+    var hasKey = new KeyMatch(key.get(), format);
+    return new RecordFilter(search, Optional.of(condition.map(hasKey::and).orElse(hasKey)));
+  }
+
   /** Whether only some records are looked for. */
   public boolean filters() {
     return !search.isEmpty() || condition.isPresent();

@@ -254,7 +254,7 @@ public final class RecordSchemas {
       ambiguities.accept(text);
       return Optional.of(text);
     } catch (IllegalArgumentException | BadDataException other) {
-      problem = Optional.of(new Problem("doesn't fit", String.valueOf(other.getMessage())));
+      problem = Optional.of(Problem.misfit(other));
     }
     return Optional.of(new SchemaText(id, name, Optional.empty(), Optional.empty(), problem))
         .filter(unread -> !data.isDoubtful());

@@ -367,4 +367,20 @@ class AvroSchemaTest {
     String message = assertThrows(IllegalArgumentException.class, call).getMessage();
     assertTrue(message.contains(reason), message);
   }
+
+  @Test
+  void namedTypeMayStandInBraces() {
+    String text =
+        """
+   /* old */ {'type':'record','name':'R','namespace':'shop','fields':[
+   {'name':'a','type':{'type':'record','name':'Address','fields':[{'name':'type','type':'string'}]}},
+   {'name':'b','type':%1$s,'default':{'type':'shop.Address'}},
+   {'name':'c','type':['null',%1$s,%2$s]},
+   {'name':'d','type':{'type':'array','items':{'type':'map','values':%1$s}}},
+   {'name':'e','type':{'type':'double'},'default':1.10}]}""";
+
+    assertEquals(
+        parse(text.formatted("'shop.Address'", "'R'")).canonical(),
+        parse(text.formatted("{'type':'shop.Address'}", "{'type':'R','doc':'x'}")).canonical());
+  }
 }

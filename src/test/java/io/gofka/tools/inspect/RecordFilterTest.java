@@ -11,9 +11,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Codec;
 import io.gofka.client.Header;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordFilterTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
@@ -181,5 +186,29 @@ class RecordFilterTest {
     for (Field field : Field.list(String.join(",", names))) {
       assertTrue(field.cell(ORDER).isPresent(), field.name());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AUTO, 3037, 07, true",
+    "AUTO, 3037, 7, false",
+    "AUTO, 61, A, false",
+    "AUTO, 61, YQ==, false",
+    "AUTO, 0001, AAE=, true",
+    "AUTO, '', '', true",
+    "AUTO, , '', false",
+    "AUTO, , null, false",
+    "HEX, ab, AB, true",
+    "INT16, 0007, 07, true",
+    "JSON, 5b20315d, [1], true",
+    "TEXT, 5b20315d, [1], false"
+  })
+  void keyMatchesExactlyInItsFormat(
+      DataFormat format, String storedHex, String key, boolean matches) {
+    var stored =
+        Samples.record(storedHex == null ? null : HexFormat.of().parseHex(storedHex), null);
+    var filter = RecordFilter.of("", "", ZoneOffset.UTC).withKey(Optional.of(key), format);
+
+    assertEquals(matches, filter.matches(new RecordDecoder(format, format).decode(stored)));
   }
 }

@@ -113,9 +113,10 @@ public final class MessageArea implements Area {
     WriteChecks checks =
         new WriteChecks(
             context.cluster(), new Standards(context.cluster(), client, context.logins().rule()));
-    ResultSteps steps = new ResultSteps(context, budget);
+    ResultSteps steps = new ResultSteps(context, budget, schemas);
     return Stream.of(
             List.of(steer, batches, facts.markersCall(), ExportCall.of(steps), schemas.call()),
+            List.of(schemas.choices().call()),
             questions.calls(),
             new RecordCommands(client, checks, questions, schemas).calls(),
             new DeadLetterCalls(context.client(), steps, checks).calls())

@@ -75,13 +75,13 @@ final class RecordQuestions {
             Access.RECORDS,
             Permission.onTopic(Operation.READ),
             "One record. Long values are cut; their bytes are at …/bytes.",
-            Stream.concat(
+            SchemaChoices.withFields(
+                Stream.concat(
                     PLACE.stream(),
                     Stream.of(
                         Field.optional(
                             "keyFormat", Field.Type.TEXT, "How to read the key, such as int64."),
-                        Field.optional("valueFormat", Field.Type.TEXT, "How to read the value.")))
-                .toList(),
+                        Field.optional("valueFormat", Field.Type.TEXT, "How to read the value.")))),
             asked -> BucketWaits.limit(context, asked, show(asked))),
         new Call(
             "record.bytes",
@@ -90,7 +90,8 @@ final class RecordQuestions {
             Access.RECORDS,
             Permission.onTopic(Operation.READ),
             "Some bytes of a record's key or value, in base64, and how many there are.",
-            Stream.concat(
+            SchemaChoices.withFields(
+                Stream.concat(
                     PLACE.stream(),
                     Stream.of(
                         Field.optional("of", Field.Type.TEXT, "key or value; value if missing."),
@@ -98,14 +99,13 @@ final class RecordQuestions {
                             "json",
                             Field.Type.TRUTH,
                             "Return the JSON that the schema decodes, instead of the stored bytes."),
-                        Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
-                .toList(),
+                        Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))),
             asked ->
                 BucketWaits.limit(context, asked, bytes(asked)).map(bytes -> part(bytes, asked))));
   }
 
   private Future<JsonObject> show(Arguments asked) {
-    RecordDecoder decoder = schemas.add(Selection.decoder(asked::optionalText), asked.caller());
+    RecordDecoder decoder = schemas.decoder(asked::optionalText, asked.caller());
     return batches
         .answer()
         .apply(asked)
@@ -129,12 +129,9 @@ final class RecordQuestions {
     return find(asked)
         .compose(
             record ->
-                decoder.isReady(record)
-                    ? Future.succeededFuture(decoder.decode(record))
-                    : decoder
-                        .fetch(record)
-                        .compose(
-                            ready -> loop.executeBlocking(() -> decoder.decode(record), false)));
+                decoder
+                    .fetch(record)
+                    .compose(ready -> loop.executeBlocking(() -> decoder.decode(record), false)));
   }
 
   /** The part of a record, or with {@code json} what its schema has read of it. */
@@ -146,7 +143,7 @@ final class RecordQuestions {
     if (!asked.truth("json", false)) {
       return find(asked).map(record -> of.equals("key") ? record.key() : record.value());
     }
-    return decoded(asked, schemas.add(RecordDecoder.AUTO, asked.caller()))
+    return decoded(asked, schemas.decoder(asked::optionalText, asked.caller()))
         .map(record -> of.equals("key") ? record.keySchema() : record.valueSchema())
         .map(
             schema ->

@@ -54,8 +54,10 @@ final class ResultSteps {
 
   private final DashboardContext context;
   private final ReadBudget budget;
+  private final TopicSchemas schemas;
 
-  ResultSteps(DashboardContext context, ReadBudget budget) {
+  ResultSteps(DashboardContext context, ReadBudget budget, TopicSchemas schemas) {
+    this.schemas = schemas;
     this.context = context;
     this.budget = budget;
   }
@@ -64,7 +66,7 @@ final class ResultSteps {
     SortedMap<String, String> values =
         new TreeMap<>(Query.parse(asked.optionalText("query").orElse("")).values());
     values.put("topic", asked.text("topic"));
-    return Selection.of(new Query(values, asked.caller()), new TopicSchemas(context));
+    return Selection.of(new Query(values, asked.caller()), schemas);
   }
 
   /**

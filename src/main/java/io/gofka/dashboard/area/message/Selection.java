@@ -9,13 +9,11 @@ import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordFilter;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,7 +28,6 @@ import java.util.stream.Stream;
  * @param partition empty for all
  * @param until the first position that isn't read
  * @param uncommitted whether records of open and aborted transactions belong to it
- * @param key that the records have, as the decoder writes it; empty for any
  */
 record Selection(
     String topic,
@@ -40,7 +37,6 @@ record Selection(
     boolean newestFirst,
     boolean uncommitted,
     RecordDecoder decoder,
-    Optional<String> key,
     RecordFilter filter,
     List<Field> columns) {
 
@@ -48,12 +44,12 @@ record Selection(
    * Reads {@code topic}, {@code p}, {@code from} and {@code until} (a time in ISO 8601, or an age
    * such as 10m, 2h or 7d), {@code offset}, {@code key}, {@code q}, {@code filter} with the {@code
    * zone} of its times, {@code columns}, {@code keyFormat}, {@code valueFormat}, {@code isolation}
-   * and {@code order} (newest or oldest).
+   * and {@code order} (newest or oldest), and the fields of {@link SchemaChoices}.
    *
    * @throws IllegalArgumentException when one of them makes no sense
    */
   static Selection of(Query query, TopicSchemas schemas) {
-    return of(query, schemas.add(decoder(query::text), query.caller()));
+    return of(query, schemas.decoder(query::text, query.caller()));
   }
 
   static Selection of(Query query, RecordDecoder decoder) {
@@ -78,20 +74,18 @@ record Selection(
         order.equals("newest"),
         isUncommitted(query.text("isolation")),
         decoder,
-        query.text("key"),
-        RecordFilter.of(query.text("q").orElse(""), query.text("filter").orElse(""), zone(query)),
+        RecordFilter.of(query.text("q").orElse(""), query.text("filter").orElse(""), zone(query))
+            .withKey(query.text("key"), decoder.keyFormat()),
         Field.list(query.text("columns").orElse("")));
   }
 
   /** Whether only some records are looked for. */
   boolean filters() {
-    return key.isPresent() || filter.filters();
+    return filter.filters();
   }
 
   boolean matches(DecodedRecord record) {
-    boolean hasKey =
-        key.isEmpty() || Arrays.equals(key.get().getBytes(StandardCharsets.UTF_8), record.key());
-    return hasKey && filter.matches(record);
+    return filter.matches(record);
   }
 
   static RecordDecoder decoder(Function<String, Optional<String>> fields) {

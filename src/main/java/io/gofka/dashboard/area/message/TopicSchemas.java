@@ -23,15 +23,20 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The schemas for reading and sending records. Each search and call has a cache of its own, so
  * nobody gets a schema that only another caller may read.
  */
-record TopicSchemas(DashboardContext context) {
+record TopicSchemas(DashboardContext context, SchemaChoices choices) {
   /** In place of a format: JSON that a schema encodes. */
   static final String FORMAT = "schema";
+
+  TopicSchemas(DashboardContext context) {
+    this(context, new SchemaChoices(context.vertx(), caller -> cache(context, caller)));
+  }
 
   /** These fields of a call, and those that choose schemas. */
   static List<Field> withFields(Field... others) {
@@ -52,21 +57,31 @@ record TopicSchemas(DashboardContext context) {
   }
 
   private SchemaCache cache(Caller caller) {
+    return cache(context, caller);
+  }
+
+  private static SchemaCache cache(DashboardContext context, Caller caller) {
     return new SchemaCache(context.vertx(), context.registry().apply(caller), Clock.SYSTEM);
   }
 
-  RecordDecoder add(RecordDecoder decoder, Caller caller) {
-    return decoder.with(
-        new RecordSchemas(() -> Future.succeededFuture(cache(caller)), Clock.SYSTEM));
+  /** With the formats and schemas that the fields name. */
+  RecordDecoder decoder(Function<String, Optional<String>> fields, Caller caller) {
+    return choices
+        .addTo(Selection.decoder(fields), fields, caller)
+        .with(new RecordSchemas(() -> Future.succeededFuture(cache(caller)), Clock.SYSTEM));
   }
 
-  /** Adds {@code registry}: why schemas are missing. */
+  /**
+   * Adds {@code registry}: why schemas are missing, and {@code misfit}: what doesn't fit a chosen
+   * schema.
+   */
   static JsonObject withTrouble(JsonObject shown, RecordDecoder decoder) {
     decoder
         .schemas()
         .flatMap(RecordSchemas::trouble)
         .ifPresent(cause -> shown.put("registry", String.valueOf(cause.getMessage())));
-    return shown;
+    List<String> misfits = decoder.chosen().misfits();
+    return misfits.isEmpty() ? shown : shown.put("misfit", String.join(" ", misfits));
   }
 
   /** Empty when the key or value has another format. */

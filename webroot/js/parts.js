@@ -3,7 +3,7 @@ import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { directive, Directive } from '/lib/lit-html/directive.js';
 import { now } from './feed.js';
 import { ago, clock, date, moment, zone } from './format.js';
-import { gap } from './gaps.js';
+import { gap, outage } from './gaps.js';
 import { addressOfTransaction } from './transaction.js';
 
 const icons = {
@@ -93,11 +93,9 @@ export const manual = (section, text = 'Read the manual') =>
 /** What did not happen (bold), why, and the next step. `kind` is bad or warn. */
 export const note = (kind, what, why = '', button = nothing) => html`<p class="note ${kind}" role="alert"><span><b>${what}</b> ${why}</span>${button}</p>`;
 
-const partNames = { quorum: 'Controllers', offsets: 'Offsets', sizes: 'Sizes', groups: 'Groups', transactions: 'Transactions', settings: 'Settings', acls: 'ACLs', users: 'SCRAM users', quotas: 'Quotas' };
-const gapWords = { partial: 'are incomplete', failed: 'are missing or outdated', forbidden: 'are hidden', unsupported: 'are unknown' };
-
-/** Why these parts of a page are missing. A part whose first answer is on its way gets no note. */
-export const gapNotes = (...parts) => parts.filter(part => gapWords[gap(part)?.kind]).map(part => html`<p class="note ${gap(part).kind === 'failed' ? 'warn' : 'lacks'}" data-gap=${part}><span><b>${partNames[part]} ${gapWords[gap(part).kind]}.</b> ${gap(part).why}</span></p>`);
+/** Why these parts of a page are missing. A part whose first answer is on its way gets no note, and an outage explains all parts. */
+export const gapNotes = (...parts) => parts.map(gap).filter(found => found && found.kind !== 'pending' && !outage())
+  .map(({ kind, why }) => note(kind === 'failed' ? 'lacks warn' : 'lacks', ...sentences(why)));
 
 /** “12 new”, while rows of a table are held (see steady.js); lets them in. */
 export const newRows = (rows, draw) => rows.waiting ? html`<button class="chip" type="button" @click=${() => { rows.release(); draw(); }}>${rows.waiting} new</button>` : nothing;

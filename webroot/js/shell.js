@@ -33,9 +33,12 @@ export const bootstrap = () => cluster.port ? `${cluster.host || location.hostna
 /** Seconds since the last news; 0 while there is some. */
 const silence = () => connection.live ? 0 : Math.round((Date.now() - connection.since) / 1000);
 
-const word = () => !connection.live ? `No news for ${ago(silence())}` : outage() ? 'No news' : live.paused ? 'Paused' : gap('internals') ? 'Polling' : 'Live';
+const word = () => !connection.live ? `No news for ${ago(silence())}` : outage() && !isAsking() ? 'No news' : live.paused ? 'Paused' : gap('internals') ? 'Polling' : 'Live';
 
 const source = () => (gap('internals') ? bootstrap() : cluster.node ? `from ${cluster.node}` : '\u00a0');
+
+/** Whether the polls have just begun again; the figures are from the last visit. */
+const isAsking = () => connection.live && outage()?.kind === 'pending';
 
 const isLost = () => !connection.live || Boolean(outage());
 
@@ -56,7 +59,7 @@ export function drawRail(page = current) {
     <nav aria-label="Pages"><ul class="nav">${links.filter(isOffered).map(link => html`
       <li data-nav=${link[0]}><a href=${link[2]} aria-current=${link[0] === shown ? 'page' : nothing}>${icon(link[0])}<span>${link[1]}</span>${cluster[link[0]] === undefined || gap(link[0]) ? nothing : html`<span class="n">${count(cluster[link[0]])}</span>`}</a></li>`)}
     </ul></nav>
-    <div class="feed ${isLost() ? 'lost' : live.paused ? 'paused' : ''}">
+    <div class="feed ${isLost() && !isAsking() ? 'lost' : live.paused ? 'paused' : ''}">
       <div><b><i class="pulse"></i><span class="word">${word()}</span></b><span class="where">${live.paused && live.waiting ? `${plural(live.waiting, 'change')} since then` : source()}</span></div>
       ${cluster.user ? html`<div class="me"><span title=${cluster.user}>${cluster.user}</span><button class="btn bare tiny" type="button" @click=${logOut}>Log out</button></div>` : nothing}
       <div class="row">
@@ -76,10 +79,11 @@ const switchedOff = new Set();
 function drawLost() {
   const lost = isLost();
   document.body.classList.toggle('lost', lost);
+  document.body.classList.toggle('asking', isAsking());
   if (lost) {
     document.body.style.setProperty('--ago', connection.live ? '", earlier"' : `", ${ago(silence())} ago"`);
     for (const place of document.querySelectorAll('main .nonews')) {
-      render(connection.live ? html`<span class="said">No news from the cluster.</span> <span class="rest">${outage().why}</span>` : html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
+      render(connection.live ? html`<span class="said">${isAsking() ? 'Asking the cluster.' : 'No news from the cluster.'}</span> <span class="rest">${outage().why}</span>` : html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
         <span class="rest">This page shows how it was at ${moment(connection.since)}. Trying again every second.</span>`, place);
     }
     for (const button of document.querySelectorAll('main button.btn:not(:disabled, .bare, [data-offline])')) {

@@ -99,7 +99,7 @@ function detail(name, node) {
   if (!node) return html`<section class="panel">${loading(6)}</section>`;
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
   return html`${setAsidePanel(node.id, node.setAside)}<div class="cols">
-      <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">${gap('internals')?.why ?? 'The node does not answer.'}</p>`}</section>
+      <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">${gap('internals') ? 'Nodes don’t tell clients about their requests, connections and memory.' : 'The node does not answer.'}</p>`}</section>
       <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}

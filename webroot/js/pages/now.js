@@ -71,7 +71,7 @@ export function open(main, { query }) {
             ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
         </div>
       </div>
-      ${gap('internals') ? html`<p class="quiet small">${gap('internals').why} ${manual('dashboard#for-any-kafka-cluster')}</p>` : nothing}`, main);
+      ${gap('internals') ? html`<p class="quiet small">Brokers don’t tell clients their byte rates and latency.  ${manual('dashboard#for-any-kafka-cluster')}</p>` : nothing}`, main);
   }
 
   const close = watch('now', {}, state => {

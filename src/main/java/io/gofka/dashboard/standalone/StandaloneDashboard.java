@@ -12,6 +12,7 @@ import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Rights;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
@@ -32,6 +33,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +49,8 @@ public final class StandaloneDashboard extends VerticleBase {
   /** Browsers also send the cookies of all other servers on this machine. */
   private static final int MAX_HEADER_BYTES = 64 * 1024;
 
-  /** A slow poll must not turn a command that has succeeded into a timeout. */
-  private static final long MAX_REFRESH_MS = 2_000;
+  /** Not the commands that send records: a page may send hundreds of them in a row. */
+private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|group|transaction|acl|user)\\..+");
 
   private static final String REMEDY =
       "This dashboard is read-only. To allow changes, start gofka dashboard again with --commands.";
@@ -76,7 +78,7 @@ public final class StandaloneDashboard extends VerticleBase {
   private PolledCluster cluster;
   private List<Area> areas = List.of();
   private HttpServer server;
-  private boolean isWatched;
+  
 
   public StandaloneDashboard(Settings settings) {
     this.settings = settings;
@@ -124,14 +126,14 @@ public final class StandaloneDashboard extends VerticleBase {
             .toList();
     List<Call> calls =
         Stream.concat(
-                areas.stream().flatMap(area -> area.calls().stream()).map(this::refreshing),
+                areas.stream().flatMap(area -> area.calls().stream()).map(call -> call.name().equals("clock") ? call : waitingForPolls(call)).map(this::pollingAfterwards),
                 Stream.of(Me.call(cluster.selfNodeId(), rights, false)))
             .filter(call -> !NEEDING_A_NODE.contains(call.name()))
             .map(call -> WITH_GAPS.contains(call.name()) ? gaps.addTo(call) : call)
             .toList();
     return Site.router(
         vertx,
-        new FeedsShell(vertx, views, this::watched),
+        new FeedsShell(vertx, views, cluster::watched),
         views,
         new CallsShell(vertx, calls, logins.permissions(), logins.audit()),
         rights,
@@ -169,38 +171,11 @@ public final class StandaloneDashboard extends VerticleBase {
                 new RegistryException(RegistryException.UNREACHABLE, Feature.SCHEMAS.why())));
   }
 
-  private void watched(boolean somebody) {
-    isWatched = somebody;
-    cluster.watched(somebody);
-  }
+/** Nothing is polled while no page is open, so a call then has to wait for the polls. */
+private Call waitingForPolls(Call call) {
+return call.answering(asked -> cluster.gap(Gap.Part.METADATA).equals(Optional.of(Gap.PENDING)) ? cluster.refresh().compose(current -> call.answer().apply(asked)) : call.answer().apply(asked)); }
 
-  /**
-   * Nothing is polled while no page is open, so a call then reads the metadata first. After a
-   * command, the next page must find the result, such as a new topic.
-   */
-  private Call refreshing(Call call) {
-    return call.answering(
-        asked ->
-            (isWatched ? Future.<Void>succeededFuture() : refresh())
-                .compose(current -> call.answer().apply(asked))
-                .compose(
-                    answer ->
-                        call.access() == Access.COMMAND
-                            ? refresh().map(answer)
-                            : Future.succeededFuture(answer)));
-  }
-
-  private Future<Void> refresh() {
-    return Future.<Void>future(
-        done -> {
-          long limit = vertx.setTimer(MAX_REFRESH_MS, late -> done.tryComplete());
-          cluster
-              .refresh()
-              .onComplete(
-                  read -> {
-                    vertx.cancelTimer(limit);
-                    done.tryComplete();
-                  });
-        });
-  }
+/** The next page must find the result of a command, such as a new topic. */
+private Call pollingAfterwards(Call call) {
+return call.access() == Access.COMMAND && ADMINISTRATION.matcher(call.name()).matches() ? call.answering(asked -> call.answer().apply(asked).compose(answer -> cluster.refresh().map(answer))) : call; }
 }

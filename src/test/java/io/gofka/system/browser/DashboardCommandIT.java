@@ -121,13 +121,13 @@ class DashboardCommandIT {
   void whatAUserMayNotSeeLooksNeitherEmptyNorHealthy() throws IOException {
     node.addUser("ann");
     open("ann", "--commands");
-    BROWSER.see("Controllers are hidden.");
+    BROWSER.see("lacks the permission");
     assertEquals("unknown", BROWSER.run("return document.querySelector('.health').dataset.level"));
     follow("Groups", "The groups are not known.");
     follow("Transactions", "It is not known whether a transaction hangs.");
-    follow("Security", "The rules are not known.", "ACLs are hidden.", "Quotas are hidden.");
+    follow("Security", "The rules are not known.", "The ACLs are unknown.", "The quotas are unknown.");
     assertNotShown("Nobody has a limit.");
-    follow("Topics", "Sizes are hidden.", "an undisclosed time", "that your login may describe");
+    follow("Topics", "disks are unknown.", "an undisclosed time", "that your login may describe");
     assertNotShown("empty");
     assertNotShown("nobody");
     follow("orders", "Its readers are not known.");

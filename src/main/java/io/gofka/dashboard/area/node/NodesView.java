@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +35,7 @@ final class NodesView implements View {
           name, NodeFigures.row(member).put("leads", quorum.leader().equals(Optional.of(name))));
     }
     NodesSentence sentence =
-        NodesSentence.of(nodes.stream().filter(NodeName::isMember).toList(), members.troubles());
+        NodesSentence.of(nodes.stream().filter(NodeName::isMember).toList(), members.troubles(), cluster.gap(Gap.Part.QUORUM).isPresent() ? "broker" : "node");
     return new JsonObject()
         .put("said", sentence.said())
         .put("rest", sentence.rest())

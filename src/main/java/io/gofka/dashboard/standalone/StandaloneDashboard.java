@@ -50,7 +50,8 @@ public final class StandaloneDashboard extends VerticleBase {
   private static final int MAX_HEADER_BYTES = 64 * 1024;
 
   /** Not the commands that send records: a page may send hundreds of them in a row. */
-private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|group|transaction|acl|user)\\..+");
+  private static final Pattern ADMINISTRATION =
+      Pattern.compile("(topic|broker|group|transaction|acl|user)\\..+");
 
   private static final String REMEDY =
       "This dashboard is read-only. To allow changes, start gofka dashboard again with --commands.";
@@ -78,7 +79,6 @@ private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|gro
   private PolledCluster cluster;
   private List<Area> areas = List.of();
   private HttpServer server;
-  
 
   public StandaloneDashboard(Settings settings) {
     this.settings = settings;
@@ -126,7 +126,10 @@ private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|gro
             .toList();
     List<Call> calls =
         Stream.concat(
-                areas.stream().flatMap(area -> area.calls().stream()).map(call -> call.name().equals("clock") ? call : waitingForPolls(call)).map(this::pollingAfterwards),
+                areas.stream()
+                    .flatMap(area -> area.calls().stream())
+                    .map(call -> call.name().equals("clock") ? call : waitingForPolls(call))
+                    .map(this::pollingAfterwards),
                 Stream.of(Me.call(cluster.selfNodeId(), rights, false)))
             .filter(call -> !NEEDING_A_NODE.contains(call.name()))
             .map(call -> WITH_GAPS.contains(call.name()) ? gaps.addTo(call) : call)
@@ -139,7 +142,8 @@ private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|gro
         rights,
         Set.of(),
         secret.path(),
-        logins);
+        logins,
+        Optional.empty());
   }
 
   private Set<Feature> lacking() {
@@ -171,11 +175,20 @@ private static final Pattern ADMINISTRATION = Pattern.compile("(topic|broker|gro
                 new RegistryException(RegistryException.UNREACHABLE, Feature.SCHEMAS.why())));
   }
 
-/** Nothing is polled while no page is open, so a call then has to wait for the polls. */
-private Call waitingForPolls(Call call) {
-return call.answering(asked -> cluster.gap(Gap.Part.METADATA).equals(Optional.of(Gap.PENDING)) ? cluster.refresh().compose(current -> call.answer().apply(asked)) : call.answer().apply(asked)); }
+  /** Nothing is polled while no page is open, so a call then has to wait for the polls. */
+  private Call waitingForPolls(Call call) {
+    return call.answering(
+        asked ->
+            cluster.gap(Gap.Part.METADATA).equals(Optional.of(Gap.PENDING))
+                ? cluster.refresh().compose(current -> call.answer().apply(asked))
+                : call.answer().apply(asked));
+  }
 
-/** The next page must find the result of a command, such as a new topic. */
-private Call pollingAfterwards(Call call) {
-return call.access() == Access.COMMAND && ADMINISTRATION.matcher(call.name()).matches() ? call.answering(asked -> call.answer().apply(asked).compose(answer -> cluster.refresh().map(answer))) : call; }
+  /** The next page must find the result of a command, such as a new topic. */
+  private Call pollingAfterwards(Call call) {
+    return call.access() == Access.COMMAND && ADMINISTRATION.matcher(call.name()).matches()
+        ? call.answering(
+            asked -> call.answer().apply(asked).compose(answer -> cluster.refresh().map(answer)))
+        : call;
+  }
 }

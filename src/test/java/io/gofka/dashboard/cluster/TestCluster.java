@@ -30,6 +30,24 @@ public final class TestCluster implements Cluster {
   /** What {@link #ask} answers, by the call's name. */
   public final Map<String, JsonObject> answers = new HashMap<>();
 
+  public final Map<Gap.Part, Gap> gaps = new HashMap<>();
+  public Optional<Map<String, String>> topicDefaults = Optional.empty();
+
+  @Override
+  public Optional<Gap> gap(Gap.Part part) {
+    return Optional.ofNullable(gaps.get(part));
+  }
+
+  @Override
+  public boolean knowsSettings(String topic) {
+    return !gaps.containsKey(Gap.Part.SETTINGS);
+  }
+
+  @Override
+  public Optional<Map<String, String>> topicDefaults() {
+    return topicDefaults;
+  }
+
   /** A node that has just reported. */
   public TestCluster node(String nodeId, int id, Set<Role> roles, JsonObject report) {
     nodes.put(

@@ -125,7 +125,8 @@ class DashboardCommandIT {
     assertEquals("unknown", BROWSER.run("return document.querySelector('.health').dataset.level"));
     follow("Groups", "The groups are not known.");
     follow("Transactions", "It is not known whether a transaction hangs.");
-    follow("Security", "The rules are not known.", "The ACLs are unknown.", "The quotas are unknown.");
+    follow(
+        "Security", "The rules are not known.", "The ACLs are unknown.", "The quotas are unknown.");
     assertNotShown("Nobody has a limit.");
     follow("Topics", "disks are unknown.", "an undisclosed time", "that your login may describe");
     assertNotShown("empty");

@@ -20,10 +20,14 @@ record NodesSentence(String said, String rest) {
 
   private record Fullest(String node, ReportedDisk disk) {}
 
-  static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles) { return of(nodes, troubles, "node"); }
+  static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles) {
+    return of(nodes, troubles, "node");
+  }
 
-/** @param noun broker, if the list lacks the controllers */
-static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles, String noun) {
+  /**
+   * @param noun broker, if the list lacks the controllers
+   */
+  static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles, String noun) {
     int count = nodes.size();
     long heard = nodes.stream().filter(node -> node.heardAtMs() > 0).count();
     long old = nodes.stream().filter(NodeState::isOfOldRelease).count();
@@ -39,7 +43,8 @@ static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles,
     }
     if (troubles.isEmpty()) {
       return new NodesSentence(
-          count == 1 ? "The " + noun + " answers." : "All " + count + " " + noun + "s answer.", storage(nodes));
+          count == 1 ? "The " + noun + " answers." : "All " + count + " " + noun + "s answer.",
+          storage(nodes));
     }
     String others =
         count == 1 ? "" : " The other " + (count - 1) + (count == 2 ? " goes on." : " go on.");

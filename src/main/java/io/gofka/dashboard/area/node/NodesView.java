@@ -35,7 +35,10 @@ final class NodesView implements View {
           name, NodeFigures.row(member).put("leads", quorum.leader().equals(Optional.of(name))));
     }
     NodesSentence sentence =
-        NodesSentence.of(nodes.stream().filter(NodeName::isMember).toList(), members.troubles(), cluster.gap(Gap.Part.QUORUM).isPresent() ? "broker" : "node");
+        NodesSentence.of(
+            nodes.stream().filter(NodeName::isMember).toList(),
+            members.troubles(),
+            cluster.gap(Gap.Part.QUORUM).isPresent() ? "broker" : "node");
     return new JsonObject()
         .put("said", sentence.said())
         .put("rest", sentence.rest())

@@ -9,12 +9,15 @@ import io.gofka.common.DiskHealth;
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.report.ReportedDamage;
 import io.gofka.dashboard.report.ReportedStall;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +64,29 @@ class NowViewTest {
     JsonObject health = view.show().getJsonObject("health");
     return String.join(
         " ", health.getString("level"), health.getString("said"), health.getString("rest"));
+  }
+
+  @Test
+  void clusterWithAGapIsNotCalledHealthy() {
+    cluster.image = Placements.withTopic(Placements.cluster(3, Set.of()), "orders", 3, 3);
+    brokers(3);
+    String known =
+        " All 3 partitions are healthy. Every broker answers. The state of the controllers is unknown.";
+    cluster.gaps.put(Gap.Part.QUORUM, new Gap(Gap.Kind.FORBIDDEN, "No permission."));
+    assertEquals("unknown" + known, headline());
+    cluster.gaps.put(Gap.Part.QUORUM, new Gap(Gap.Kind.FAILED, "No controller."));
+    assertEquals("warn" + known, headline());
+    cluster.gaps.put(Gap.Part.METADATA, new Gap(Gap.Kind.FAILED, "No answer."));
+    assertEquals("bad The health of the cluster is unknown. No answer.", headline());
+  }
+
+  @Test
+  void polledPartitionsAreJudgedByTheirMinimumIsr() {
+    cluster.image = Placements.withTopic(Placements.cluster(3, Set.of(2, 3)), "orders", 3, 3);
+    cluster.image = Placements.withTopic(cluster.image, "single-replica", 1, 1);
+    brokers(3);
+    cluster.topicDefaults = Optional.of(Map.of("min.insync.replicas", "2"));
+    assertTrue(headline().startsWith("bad 3 partitions refuse records with acks=all."), headline());
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Role;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.metadata.image.Images;
@@ -17,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,22 @@ class TopicsViewTest {
     assertEquals(List.of("payments", "orders", "clicks"), order(shown("sort=partitions")));
     var refused = assertThrows(IllegalArgumentException.class, () -> shown("sort=colour"));
     assertTrue(refused.getMessage().startsWith("topics can't be sorted by colour, but by [name"));
+  }
+
+  @Test
+  void whatTheClusterDoesNotTellIsMissingAndNotZero() {
+    topic("orders", 0);
+    cluster.topicDefaults = Optional.of(Map.of("retention.ms", "5000"));
+    JsonObject told = shown("").getJsonObject("rows").getJsonObject("orders");
+    assertEquals(5_000, told.getLong("keptMs"));
+
+    List.of(Gap.Part.SIZES, Gap.Part.RATES, Gap.Part.SETTINGS)
+        .forEach(part -> cluster.gaps.put(part, Gap.PENDING));
+    JsonObject untold = shown("").getJsonObject("rows").getJsonObject("orders");
+    assertEquals(
+        List.of("bars", "byKey", "keptMs", "rate", "size"),
+        told.fieldNames().stream().filter(name -> !untold.containsKey(name)).sorted().toList());
+    assertFalse(shown("").containsKey("rate"));
   }
 
   @Test

@@ -17,8 +17,8 @@
  * class-data archive for the scripts {@code gofka} and {@code gofka.cmd}. {@code kubernetes} has
  * the steps of the Helm chart.
  *
- * <p>{@code aside} has {@code gofka set-aside}. {@code oauth} gets, keeps and renews the tokens of
- * {@code gofka login}.
+ * <p>{@code aside} has {@code gofka set-aside}, and {@code copy} has {@code gofka topics copy}.
+ * {@code oauth} gets, keeps and renews the tokens of {@code gofka login}.
  *
  * <h2>Timeouts</h2>
  *

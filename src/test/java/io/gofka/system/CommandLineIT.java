@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.vertx.core.json.JsonObject;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -97,6 +100,39 @@ class CommandLineIT {
     assertEquals(JsonObject.of("why", "late"), line.getJsonObject("valueJson"));
     assertEquals(from + "-value", line.getJsonObject("valueSchema").getString("subject"));
     assertArrayEquals(all(from).get(0).value(), all(to).get(0).value());
+  }
+
+  @Test
+  void copyToAProfileStopsAtASchemaIdThatItsRegistryCanNotRead() throws Exception {
+    String from = topic("returns");
+    String to = fresh("returns-copy");
+    String schema = "syntax='proto3'; message Return { string why = 1; }";
+    RegistryCalls.register(FIXTURE.broker(), from + "-value", "PROTOBUF", schema);
+    String script =
+        """
+        export XDG_CONFIG_HOME=$PWD/copy-config
+        echo '{"why":"late"}' | gofka produce %2$s --value-message Return
+        loaded_gofka profiles add same -b %1$s
+        loaded_gofka profiles add other -b %1$s --registry http://127.0.0.1:%4$s
+        gofka topics copy %2$s %3$s --target-profile other
+        gofka topics copy %2$s %3$s --target-profile same
+        """;
+    var emptyRegistry =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    emptyRegistry.start();
+    try {
+      var run =
+          shell.run(
+              script.formatted(
+                  FIXTURE.bootstrap(), from, to, emptyRegistry.getAddress().getPort()));
+
+      assertTrue(run.err().contains("but the target's registry"), run.all());
+      assertTrue(
+          run.out().endsWith("1 record copied from %s to %s.\n".formatted(from, to)), run.all());
+      assertArrayEquals(all(from).get(0).value(), all(to).get(0).value());
+    } finally {
+      emptyRegistry.stop(0);
+    }
   }
 
   @Test

@@ -52,7 +52,7 @@ public final class TopicLookup {
     return new GofkaException.Refused(message, UNKNOWN);
   }
 
-  static Optional<TopicDescription> findIfExists(
+  public static Optional<TopicDescription> findIfExists(
       ClientConnection connection, Gofka kafka, String name) {
     Topic.ofStrings(name); // Explains names that no topic can have.
     try {

@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.ProgramFile;
+import io.gofka.cli.copy.CopyTopic;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.TopicDescription;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Spec;
       TopicsCommand.ListTopics.class,
       TopicsCommand.Describe.class,
       CreateTopic.class,
+      CopyTopic.class,
       AddPartitions.class,
       SetReplicas.class,
       DeleteTopics.class,
@@ -71,6 +73,29 @@ public final class TopicsCommand implements Callable<Integer> {
     return names.isEmpty()
         ? list.run(connection)
         : describe(connection, names, spec.subcommands().keySet());
+  }
+
+  /** Whether topics are named before a subcommand. */
+  public boolean hasNames() {
+    return !names.isEmpty();
+  }
+
+  /**
+   * Takes a subcommand for a topic's name, as in {@code gofka topics orders copy}.
+   *
+   * @param later the names after the subcommand
+   * @param mistake told if there is no such topic
+   */
+  public int describeIfTopic(
+      ClientConnection used, String command, List<String> later, String mistake) {
+    List<String> all = Stream.of(names, List.of(command), later).flatMap(List::stream).toList();
+    int exitCode =
+        used.use(
+            kafka ->
+                TopicLookup.findIfExists(used, kafka, command)
+                    .map(found -> 0)
+                    .orElseThrow(() -> used.mistake(mistake)));
+    return exitCode == 0 ? describe(used, all, Set.of()) : exitCode;
   }
 
   /** What to list, and how. */

@@ -1,5 +1,6 @@
 package io.gofka.client.fetch;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
@@ -8,6 +9,7 @@ import io.gofka.client.connection.UserContext;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
@@ -281,18 +283,33 @@ final class ReadSubscription<T>
   /** They were deleted before they were read, because of the topic's retention. */
   @Override
   public void onOutOfRange(TopicPartition partition, long offset) {
+    if (range instanceof Range.Whole) {
+      fail(lost(partition, offset));
+      return;
+    }
     LOG.warn("{} has no offset {}: reading goes on at the nearest", partition, offset);
     goOn(partition, offset);
   }
 
   @Override
   public void onTruncated(TopicPartition partition, long offset, long endOffset) {
+    if (range instanceof Range.Whole) {
+      fail(lost(partition, endOffset));
+      return;
+    }
     LOG.warn(
         "{} has lost its records from {} to {}: reading goes on with those that replace them",
         partition,
         endOffset,
         offset);
     goOn(partition, endOffset);
+  }
+
+  private static GofkaException lost(TopicPartition partition, long offset) {
+    return new GofkaException.Refused(
+        "Records of %s at offset %s were deleted while the topic was read"
+            .formatted(partition, offset),
+        ErrorCode.OFFSET_OUT_OF_RANGE.toString());
   }
 
   private void goOn(TopicPartition partition, long offset) {

@@ -81,6 +81,11 @@ public final class Reader {
     return read(ranges, Codec.bytes(), Codec.bytes());
   }
 
+  /** The same, but fails if records are deleted or truncated before they are read. */
+  public Multi<KafkaRecord<byte[], byte[]>> readWhole(OffsetRanges ranges) {
+    return read(new Range.Whole(ranges), Codec.bytes(), Codec.bytes());
+  }
+
   private <K, V> Multi<KafkaRecord<K, V>> read(Range range, Codec<K> key, Codec<V> value) {
     return new AbstractMulti<>() {
       @Override

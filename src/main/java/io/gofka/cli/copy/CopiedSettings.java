@@ -1,0 +1,83 @@
+package io.gofka.cli.copy;
+
+import io.gofka.client.Setting;
+import io.gofka.metadata.decision.MirrorOwnership;
+import io.gofka.mirror.plan.MirroredSettings;
+import io.gofka.platform.config.ValidationKeys;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The settings of a new topic that gets the records of another topic.
+ *
+ * @param first for the topic's creation
+ * @param afterwards would replace or refuse old timestamps, so they are set after the last record
+ * @param omitted names of the source's own settings that don't fit the target
+ */
+record CopiedSettings(
+    Map<String, String> first, Map<String, String> afterwards, Set<String> omitted) {
+  private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
+
+  private static final Map<String, String> KEEPING_TIMESTAMPS =
+      Map.of(
+          "message.timestamp.type", "CreateTime",
+          "message.timestamp.before.max.ms", NO_LIMIT,
+          "message.timestamp.difference.max.ms", NO_LIMIT);
+
+  /** Where the target is, compared with the source. */
+  enum Distance {
+    SAME_REPLICATION,
+    SAME_CLUSTER,
+    OTHER_CLUSTER
+  }
+
+  /**
+   * @param given by the user, which hold from the first record on
+   */
+  static CopiedSettings of(
+      Map<String, Setting> source, Map<String, String> given, Distance distance) {
+    var settings = new CopiedSettings(new TreeMap<>(given), new TreeMap<>(), new TreeSet<>());
+    source.forEach(
+        (name, setting) -> {
+          if (!given.containsKey(name) && setting.value().isPresent()) {
+            settings.add(name, setting, distance);
+          }
+        });
+    return settings;
+  }
+
+  private void add(String name, Setting setting, Distance distance) {
+    String value = setting.value().orElseThrow();
+    String keeping = KEEPING_TIMESTAMPS.getOrDefault(name, value);
+    if (!keeping.equals(value)) {
+      first.put(name, keeping);
+      afterwards.put(name, value);
+    } else if (setting.source() != Setting.Source.OWN) {
+      // Another cluster's defaults could delete records. Its limits on timestamps may have other
+      // names.
+      if (distance == Distance.OTHER_CLUSTER
+          && MirroredSettings.takesDefault(name)
+          && !name.endsWith(".max.ms")) {
+        first.put(name, value);
+      }
+    } else if (fits(name, distance)) {
+      first.put(name, value);
+    } else {
+      omitted.add(name);
+    }
+  }
+
+  private static boolean fits(String name, Distance distance) {
+    // Validation looks for subjects by the topic's name, and throttles belong to a move.
+    if (ValidationKeys.has(name) || name.endsWith(".throttled.replicas")) {
+      return false;
+    }
+    return switch (distance) {
+      case SAME_REPLICATION -> true;
+      case SAME_CLUSTER -> !name.equals("min.insync.replicas");
+      case OTHER_CLUSTER -> !MirrorOwnership.isLocal(name) && !name.matches("(remote|local)\\..*");
+    };
+  }
+}

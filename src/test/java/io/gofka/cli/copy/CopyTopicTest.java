@@ -1,0 +1,205 @@
+package io.gofka.cli.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Kafka's own clients write each source, and read each copy. */
+@InCi
+class CopyTopicTest {
+  @RegisterExtension
+  static final TestNode HERE = TestNode.inMemory().with("kafka.log.retention.ms", -1);
+
+  @RegisterExtension
+  static final TestNode THERE = TestNode.inMemory().with("kafka.log.retention.hours", 1);
+
+  private static String gofka(int exitCode, String arguments) {
+    CommandLineCalls command = new CommandLineCalls();
+    List<String> words = List.of((arguments + " -b " + HERE.address()).split(" "));
+    assertEquals(exitCode, command.run(words), command.err::toString);
+    return (command.err.toString() + command.out).strip();
+  }
+
+  private static void assertTells(int exitCode, String arguments, String part) {
+    String told = gofka(exitCode, arguments);
+    assertTrue(told.contains(part), told);
+  }
+
+  /** Twelve records in two partitions, which aren't the partitions of their keys. */
+  private static void fill(String topic, String options) {
+    gofka(0, "topics create " + topic + " -p 2" + options);
+    try (var producer = HERE.producer(Map.of())) {
+      for (int i = 0; i < 12; i++) {
+        var record =
+            new ProducerRecord<>(
+                topic, i % 2, 1_767_258_840_000L + i, "k" + i, i == 5 ? null : "v" + i);
+        record.headers().add("h", new byte[] {(byte) i}).add("h", null);
+        producer.send(record);
+      }
+    }
+  }
+
+  private static List<ConsumerRecord<String, String>> records(TestNode node, String topic) {
+    List<ConsumerRecord<String, String>> records = new ArrayList<>();
+    try (var consumer = node.consumer(Map.of("fetch.max.wait.ms", 10))) {
+      var partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(it -> new TopicPartition(topic, it.partition()))
+              .toList();
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+      var ends = consumer.endOffsets(partitions);
+      while (partitions.stream().anyMatch(it -> consumer.position(it) < ends.get(it))) {
+        consumer.poll(Duration.ofMillis(50)).forEach(records::add);
+      }
+    }
+    records.sort(Comparator.comparingInt(ConsumerRecord::partition));
+    return records;
+  }
+
+  private static List<String> contents(TestNode node, String topic) {
+    return records(node, topic).stream()
+        .map(
+            it ->
+                "%s %s %s=%s %s"
+                    .formatted(it.partition(), it.timestamp(), it.key(), it.value(), it.headers()))
+        .toList();
+  }
+
+  private static List<String> keys(String topic) {
+    return records(HERE, topic).stream().map(ConsumerRecord::key).toList();
+  }
+
+  private static String setting(TestNode node, String topic, String name) throws Exception {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return node.admin()
+        .describeConfigs(List.of(resource))
+        .all()
+        .get()
+        .get(resource)
+        .get(name)
+        .value();
+  }
+
+  @Test
+  void anotherClusterGetsRecordsSettingsAndTheSourcesDefaultRetention() throws Exception {
+    fill("orders", " -c segment.ms=1d -c gofka.durability=fsync");
+    gofka(
+        0,
+        "configs set topic orders message.timestamp.type=LogAppendTime message.timestamp.before.max.ms=1h");
+
+    assertTells(
+        0,
+        "topics copy orders --target-bootstrap " + THERE.address(),
+        "left out: gofka.durability.");
+
+    assertEquals(contents(HERE, "orders"), contents(THERE, "orders"));
+    assertEquals("86400000", setting(THERE, "orders", "segment.ms"));
+    assertEquals("-1", setting(THERE, "orders", "retention.ms"));
+    assertEquals("LogAppendTime", setting(THERE, "orders", "message.timestamp.type"));
+  }
+
+  @Test
+  void rangeIsCopiedOnceUnlessItIsAppended() {
+    fill("all", "");
+    String copy = "topics copy all part --from 1 --to @1767258840005";
+
+    assertTells(0, copy + " --dry-run", "Up to 3 records of all would be copied to the new topic");
+    assertEquals("3 records copied from all to part.", gofka(0, copy));
+    assertTells(1, copy, "give --append");
+    gofka(0, "topics copy all part --from 5 --append");
+
+    assertEquals(List.of("k2", "k4", "k10", "k3", "k11"), keys("part"));
+    assertTells(2, "topics copy all --append --target-bootstrap " + HERE.address(), "same topic");
+    assertTells(2, "topics copy all part --append -p 3", "leave out --partitions");
+  }
+
+  @Test
+  void withMorePartitionsKeysLieWhereKafkasProducerPutsThem() throws Exception {
+    fill("narrow", "");
+
+    assertTells(0, "topics copy narrow wide -p 5", "12 records copied");
+
+    var producer = HERE.producer(Map.of());
+    for (var record : records(HERE, "wide")) {
+      assertEquals(
+          producer.send(new ProducerRecord<>("wide", record.key(), "")).get().partition(),
+          record.partition());
+    }
+  }
+
+  @Test
+  void abortedRecordsAreLeftOutAndAnOpenTransactionIsNamed() throws Exception {
+    gofka(0, "topics create payments -p 1");
+    var producer = HERE.producer(Map.of("transactional.id", "pay"));
+    producer.initTransactions();
+    producer.beginTransaction();
+    producer.send(new ProducerRecord<>("payments", "aborted", "")).get();
+    producer.abortTransaction();
+    producer.beginTransaction();
+    producer.send(new ProducerRecord<>("payments", "committed", ""));
+    producer.commitTransaction();
+    producer.beginTransaction();
+    producer.send(new ProducerRecord<>("payments", "open", "")).get();
+
+    assertTells(3, "topics copy payments paid --strict", "payments-0 ends early");
+
+    assertEquals(List.of("committed"), keys("paid"));
+    producer.abortTransaction();
+  }
+
+  @Test
+  void refusedRecordMakesTheCopyFail() throws Exception {
+    gofka(0, "topics create keyless -p 1");
+    HERE.producer(Map.of()).send(new ProducerRecord<>("keyless", "value")).get();
+
+    String told = gofka(1, "topics copy keyless table -c cleanup.policy=compact");
+
+    assertTrue(told.matches("(?s)Record keyless-0@0: .*The copy is incomplete.*"), told);
+  }
+
+  @Test
+  void recordsThatAreDeletedBeforeTheyAreReadEndTheReading() {
+    fill("expiring", "");
+    var partition = new io.gofka.common.TopicPartition("expiring", 0);
+    var range = new OffsetRanges(Map.of(partition, 0L), Map.of(partition, 6L));
+    gofka(0, "records delete expiring --before 2 --yes");
+
+    try (Gofka kafka = Gofka.connect(HERE.address())) {
+      var all = ClientParts.of(kafka).reader().readWhole(range).collect().asList();
+      var failure = assertThrows(GofkaException.class, () -> all.await().atMost(Hang.LIMIT));
+      assertEquals(Optional.of("OFFSET_OUT_OF_RANGE"), failure.code());
+    }
+  }
+
+  @Test
+  void topicWithTheCommandsNameIsStillDescribed() {
+    gofka(0, "topics create other");
+    assertTells(2, "topics copy other", "Name the source and the target");
+    gofka(0, "topics create copy");
+
+    assertEquals(gofka(0, "topics describe copy"), gofka(0, "topics copy"));
+    assertEquals(gofka(0, "topics describe other copy"), gofka(0, "topics other copy"));
+  }
+}

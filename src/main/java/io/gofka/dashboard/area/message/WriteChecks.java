@@ -71,10 +71,11 @@ public final class WriteChecks {
           "Partition %s has no leader. Its replicas are on the brokers %s; the page Doctor says what it waits for."
               .formatted(number, partition.replicas()));
     }
-    int required =
+    int minIsr =
         defaults
             .topic(cluster.image().overrides(ConfigResource.topic(topic)))
             .get(TopicConfigs.MIN_INSYNC_REPLICAS);
+    int required = cluster.knowsSettings(topic) ? Math.min(minIsr, partition.replicas().size()) : 0;
     int inSync = partition.isr().size();
     return inSync >= required
         ? Optional.empty()

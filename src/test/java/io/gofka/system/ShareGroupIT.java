@@ -9,6 +9,7 @@ import static org.apache.kafka.clients.consumer.AcknowledgeType.ACCEPT;
 import static org.apache.kafka.clients.consumer.AcknowledgeType.REJECT;
 import static org.apache.kafka.clients.consumer.AcknowledgeType.RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -49,6 +50,23 @@ class ShareGroupIT {
 
       assertEquals(List.of("b#2"), deliveries(accept(second, 1)));
       queue.awaitStartOffset(6);
+    }
+  }
+
+  @Test
+  void releasedRecordWaitsWhileLaterRecordsGoOn() throws Exception {
+    try (var queue = new ShareQueue(FIXTURE.bootstrap()).create(Map.of())) {
+      queue.set("gofka.share.retry.backoff.ms", "900000").send("a", "b");
+      var member = queue.member(atMost(1));
+      acknowledge(member, next(member), record -> RELEASE);
+      assertEquals(List.of("b#1"), deliveries(accept(member, 1)));
+
+      queue.set("gofka.share.retry.backoff.ms", "300");
+      var second = next(member);
+      long releasedNs = System.nanoTime();
+      acknowledge(member, second, record -> RELEASE);
+      assertEquals(List.of("a#3"), deliveries(accept(member, 1)));
+      assertTrue(System.nanoTime() - releasedNs > 599_000_000, "the second backoff is doubled");
     }
   }
 }

@@ -14,6 +14,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.GroupConfigs;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AlterConfigsRequest;
@@ -206,11 +207,25 @@ public final class ConfigDecisions {
       TopicPolicy.checkDefaults(image, holds, resource, after);
       records.addAll(Cordons.following(image, resource, after));
       records.addAll(BalancingSettings.following(image, resource, after));
+    } else if (resource.type() == ConfigResource.Type.GROUP) {
+      checkBackoff(image, before, after);
     }
     records.addAll(RecordLimit.following(image, resource, after));
     // Last, because the other settings raise gofka.version to a lower level.
     records.addAll(TopicProtection.following(image, resource, after));
     return records;
+  }
+
+  /**
+   * An older leader would ignore the backoff. The level stays, so the cluster can still go back.
+   */
+  private static void checkBackoff(
+      ClusterImage image, Map<String, String> before, Map<String, String> after) {
+    String name = GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS.name();
+    if (firstChanged(before, after, name::equals).isPresent()) {
+      FeatureDecisions.requireOnAllNodes(
+          image, name, Features.FIRST_GOFKA_VERSION_WITH_SHARE_BACKOFF);
+    }
   }
 
   /** Not part of {@link #decide}, because a mirrored topic follows its source. */

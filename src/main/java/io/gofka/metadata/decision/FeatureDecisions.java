@@ -264,6 +264,14 @@ final class FeatureDecisions {
     if (level(image, Features.GOFKA_VERSION) >= needed) {
       return List.of();
     }
+    requireOnAllNodes(image, what, needed);
+    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
+  }
+
+  /**
+   * @throws ApiException UNSUPPORTED_VERSION while a node keeps gofka.version below this level
+   */
+  static void requireOnAllNodes(ClusterImage image, String what, short needed) {
     Set<String> tooOld = nodesBelow(image, needed);
     if (!tooOld.isEmpty()) {
       throw new ApiException(
@@ -271,7 +279,6 @@ final class FeatureDecisions {
           "these nodes run a release without %s; upgrade or remove them first: %s"
               .formatted(what, String.join(", ", tooOld)));
     }
-    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
   }
 
   /** The ids of the nodes that keep gofka.version below this level. */

@@ -80,6 +80,7 @@ public final class Features {
 
   static final short FIRST_GOFKA_VERSION_WITH_REMOVALS = 4;
   static final short FIRST_GOFKA_VERSION_WITH_RESTORES = 4;
+  static final short FIRST_GOFKA_VERSION_WITH_SHARE_BACKOFF = 4;
 
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 

@@ -72,6 +72,16 @@ public final class GroupConfigs {
               .from(ModernGroupKeys.GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS),
           "Maximum number of locked records in a partition.");
 
+  public static final ConfigKey<Integer> GOFKA_SHARE_RETRY_BACKOFF_MS =
+      GROUP_KEYS.add(
+          ofInt("gofka.share.retry.backoff.ms", 0, atLeast(0)),
+          "Pause before a share group gets a record for the second time. It doubles with each further delivery; 0 for no pause.");
+
+  public static final ConfigKey<Integer> GOFKA_SHARE_RETRY_BACKOFF_MAX_MS =
+      GROUP_KEYS.add(
+          ofInt("gofka.share.retry.backoff.max.ms", 900_000, atLeast(1)),
+          "Longest pause between two deliveries of a record.");
+
   public static final ConfigKey<String> SHARE_AUTO_OFFSET_RESET =
       GROUP_KEYS.add(
           ofText(
@@ -188,6 +198,7 @@ public final class GroupConfigs {
           .ifPresent(key -> checkBounds(key, overrides.get(name), broker, errors));
     }
     deadLetterConflict(overrides, broker).ifPresent(errors::add);
+    backoffConflict(new GroupConfig(overrides, broker)).ifPresent(errors::add);
     repeatedTag(overrides).ifPresent(errors::add);
     STREAMS_ASSIGNOR_NAME
         .overrideIn(overrides)
@@ -211,6 +222,18 @@ public final class GroupConfigs {
       }
     }
     return errors;
+  }
+
+  private static Optional<ConfigError> backoffConflict(GroupConfig config) {
+    int firstMs = config.get(GOFKA_SHARE_RETRY_BACKOFF_MS);
+    int maxMs = config.get(GOFKA_SHARE_RETRY_BACKOFF_MAX_MS);
+    return firstMs <= maxMs
+        ? Optional.empty()
+        : Optional.of(
+            ConfigError.of(
+                GOFKA_SHARE_RETRY_BACKOFF_MS.name(),
+                Integer.toString(firstMs),
+                "at most " + GOFKA_SHARE_RETRY_BACKOFF_MAX_MS.name() + ", which is " + maxMs));
   }
 
   /** A group's dead-letter topic whose name the broker doesn't allow. */

@@ -12,6 +12,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
@@ -72,6 +73,21 @@ class ConfigDecisionsTest {
         after(change(TOPIC, set("segment.bytes", "2000000"), delete("retention.ms")));
     assertEquals(
         Map.of("segment.bytes", "2000000", "cleanup.policy", "compact"), image.overrides(TOPIC));
+  }
+
+  @Test
+  void backoffThatWouldNotBeFollowedIsRefused() {
+    ConfigResource group = ConfigResource.group("g");
+    Change backoff = change(group, set("gofka.share.retry.backoff.ms", "1000"));
+    var older = Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3));
+    ClusterImage mixed = Images.apply(CLUSTER, Images.broker(2, older));
+    assertEquals(
+        ErrorCode.UNSUPPORTED_VERSION,
+        decisions.alter(mixed, List.of(backoff), false).reply().get(0).error());
+    assertEquals(CLUSTER.featureLevels(), after(backoff).featureLevels());
+
+    Change aboveMaximum = change(group, set("gofka.share.retry.backoff.ms", "900001"));
+    assertEquals(ErrorCode.INVALID_CONFIG, alter(aboveMaximum).reply().get(0).error());
   }
 
   @Test

@@ -20,6 +20,8 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.recovery.hold",
+          "gofka.share.retry.backoff.ms",
+          "gofka.share.retry.backoff.max.ms",
           "gofka.log.scrub.interval.ms",
           "gofka.log.scrub.bytes.per.second",
           "gofka.plain.allow.older.scram",

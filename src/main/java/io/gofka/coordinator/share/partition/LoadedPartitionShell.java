@@ -38,7 +38,11 @@ final class LoadedPartitionShell {
     this.owner = owner;
     this.core =
         new SharePartition(
-            from.startOffset(), from.state().batches(), owner.rules(), broker.counts());
+            from.startOffset(),
+            from.state().batches(),
+            owner.rules(),
+            broker.counts(),
+            broker.lockTimeMs());
     this.writes = new StateWritesShell(broker, owner, core, from.state().stateEpoch());
     this.deadLetters = new DeadLettersShell(broker, owner, this);
     // A start offset of "latest" is stored at once: the next leader would find a later one.
@@ -46,6 +50,7 @@ final class LoadedPartitionShell {
       writes.writeSoon();
     }
     reportGivenUp();
+    armLockTimer();
   }
 
   SharePartition core() {

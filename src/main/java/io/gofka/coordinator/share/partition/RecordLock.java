@@ -5,6 +5,8 @@ package io.gofka.coordinator.share.partition;
  *
  * <p>RESERVED → COUNTED → DELIVERED. The lock only expires in the last phase: before, the member
  * doesn't have the records, and the request that has made the lock is responsible for it.
+ *
+ * <p>A lock in the phase BACKOFF belongs to no member, and never changes its phase.
  */
 final class RecordLock {
   enum Phase {
@@ -13,7 +15,9 @@ final class RecordLock {
     /** Their delivery counts are raised, and are being written. */
     COUNTED,
     /** The member has been sent the records. */
-    DELIVERED
+    DELIVERED,
+    /** The records wait for their next delivery. */
+    BACKOFF
   }
 
   private final String memberId;
@@ -22,6 +26,14 @@ final class RecordLock {
 
   RecordLock(String memberId) {
     this.memberId = memberId;
+  }
+
+  /** Keeps records from all members until that time. */
+  static RecordLock backoff(long untilMs) {
+    RecordLock lock = new RecordLock("");
+    lock.phase = Phase.BACKOFF;
+    lock.expiresAtMs = untilMs;
+    return lock;
   }
 
   Phase phase() {

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Consecutive offsets of a share partition that are in the same state.
  *
  * @param endOffset the first offset after them
- * @param state as it is stored: acquired records are AVAILABLE and have a lock
+ * @param state as it is stored: records that are acquired or back off are AVAILABLE and have a lock
  * @param rejected whether a member has rejected them; tells why they are ARCHIVING
  * @param writeNumber of the first write that has their latest change
  * @param splitFrom how many records came together before they were first delivered in smaller
@@ -36,6 +36,15 @@ record Run(
 
   boolean isAvailable() {
     return state == DeliveryState.AVAILABLE && lock.isEmpty();
+  }
+
+  boolean backsOff() {
+    return lock.isPresent() && lock.get().phase() == RecordLock.Phase.BACKOFF;
+  }
+
+  /** {@link Long#MAX_VALUE} without a lock that can expire. */
+  long expiresAtMs() {
+    return lock.isPresent() ? lock.get().expiresAtMs() : Long.MAX_VALUE;
   }
 
   boolean has(RecordLock wanted) {
@@ -97,9 +106,13 @@ record Run(
   boolean canJoin(Run next, long committedWrite) {
     return state == next.state
         && deliveryCount == next.deliveryCount
-        && lock.equals(next.lock)
+        && (lock.equals(next.lock) || backsOffWith(next))
         && rejected == next.rejected
         && Math.max(writeNumber, committedWrite) == Math.max(next.writeNumber, committedWrite);
+  }
+
+  private boolean backsOffWith(Run other) {
+    return backsOff() && other.backsOff() && expiresAtMs() == other.expiresAtMs();
   }
 
   StateBatch stored() {

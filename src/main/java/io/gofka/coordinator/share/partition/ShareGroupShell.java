@@ -97,7 +97,7 @@ final class ShareGroupShell {
         .filter(request -> request.memberId().equals(memberId))
         .toList()
         .forEach(AcquireShell::cancel);
-    forLoaded(partition -> partition.change(core -> core.release(memberId)));
+    forLoaded(partition -> partition.change(core -> core.release(memberId, broker.lockTimeMs())));
   }
 
   void onConfigsChanged() {
@@ -139,6 +139,19 @@ final class ShareGroupShell {
 
   void onTimeSkipped() {
     forLoaded(LoadedPartitionShell::onTime);
+  }
+
+  /**
+   * A partition stays in memory after a backoff, or members that come seldom and briefly would
+   * never get the record. Only a write tells such a partition that its group has been deleted.
+   */
+  void checkKeptStates(long ageMs) {
+    forLoaded(
+        partition -> {
+          if (partition.core().hasEndedBackoff()) {
+            partition.checkStateIfOlder(ageMs);
+          }
+        });
   }
 
   /** Drops the partitions that match. */

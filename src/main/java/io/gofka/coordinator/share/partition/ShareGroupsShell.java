@@ -127,6 +127,7 @@ final class ShareGroupsShell {
 
   private void dropIdle() {
     for (ShareGroupShell group : allGroups()) {
+      group.checkKeptStates(IDLE_MS);
       group.drop(partition -> partition.isIdleFor(IDLE_MS), "the share partition was idle");
       maybeForget(group);
     }

@@ -16,12 +16,13 @@ import java.util.List;
  *
  * <pre>
  * available → acquired → acknowledged                 accepted
- *                      → available                    released, or the lock has expired
+ *                      → backoff → available          released, or the lock has expired
  *                      → archiving → archived         rejected, or released at the delivery limit
  * available → archived                                no record there, or none to deliver
  * </pre>
  *
- * Without a dead-letter topic, archiving is skipped.
+ * Without a dead-letter topic, archiving is skipped. Without {@code gofka.share.retry.backoff.ms},
+ * the backoff is skipped. A backoff isn't stored, so a new leader begins it again.
  *
  * <p>Changes take effect in memory at once, and are never taken back because a write fails: each
  * {@link #nextWrite} has everything that isn't known to be committed. The share coordinator merges
@@ -45,9 +46,14 @@ final class SharePartition {
    * @param batches as stored: sorted, and none below the start offset
    */
   SharePartition(
-      long startOffset, List<StateBatch> batches, ShareRules rules, RecordCounts counts) {
+      long startOffset,
+      List<StateBatch> batches,
+      ShareRules rules,
+      RecordCounts counts,
+      long nowMs) {
     this.runs = new Runs(startOffset);
     this.counts = counts;
+    this.rules = rules;
     for (StateBatch batch : batches) {
       Run run =
           Run.untouched(batch.firstOffset(), batch.lastOffset() + 1)
@@ -59,12 +65,18 @@ final class SharePartition {
               && run.deliveryCount() < rules.deliveryCountLimit();
       runs.put(rejected ? run.asRejected() : run);
     }
+    runs.replace(Run::isAvailable, run -> withBackoff(run, nowMs));
     onRules(rules);
   }
 
-  /** The group's settings have changed. */
+  /** The group's settings have changed. They also apply to backoffs that have begun. */
   void onRules(ShareRules changed) {
+    ShareRules before = rules;
     rules = changed;
+    runs.replace(
+        Run::backsOff,
+        run ->
+            withBackoff(run.unlocked(), run.expiresAtMs() - before.backoffMs(run.deliveryCount())));
     runs.replace(Run::isAvailable, this::released);
     if (rules.deadLetterTopic().isEmpty()) {
       runs.replace(
@@ -86,9 +98,10 @@ final class SharePartition {
   }
 
   /**
-   * Whether the limits leave room for another record. Records that wait for the dead-letter topic
-   * count as locked. A record that stays locked doesn't stop the delivery of later ones, until the
-   * state behind it has as many runs as there may be locks: that bounds the stored state.
+   * Whether the limits leave room for another record. Records that back off or wait for the
+   * dead-letter topic count as locked. A record that stays locked doesn't stop the delivery of
+   * later ones, until the state behind it has as many runs as there may be locks: that bounds the
+   * stored state.
    */
   boolean canAcquire() {
     boolean stateIsFull = runs.count() > rules.maxRecordLocks() && nextOffset() == runs.endOffset();
@@ -173,7 +186,7 @@ final class SharePartition {
               case ACCEPT -> finished(noted(Event.ACCEPTED, run), DeliveryState.ACKNOWLEDGED);
               case GAP -> finished(run, DeliveryState.ARCHIVED);
               case REJECT -> givenUp(noted(Event.REJECTED, run)).asRejected();
-              case RELEASE -> released(noted(Event.RELEASED, run));
+              case RELEASE -> failed(noted(Event.RELEASED, run), nowMs);
               case RENEW -> run.lockedBy(renewed);
             });
       }
@@ -211,17 +224,19 @@ final class SharePartition {
   }
 
   /** Releases all records that were delivered to a member. */
-  void release(String memberId) {
-    runs.replace(run -> run.isDeliveredTo(memberId), run -> released(noted(Event.RELEASED, run)));
+  void release(String memberId, long nowMs) {
+    runs.replace(
+        run -> run.isDeliveredTo(memberId), run -> failed(noted(Event.RELEASED, run), nowMs));
     tidy();
   }
 
-  /** Releases the records whose locks have expired. */
+  /** Releases the records whose locks have expired, and ends the backoffs that are over. */
   void onTime(long nowMs) {
     if (runs.nextExpiryMs() <= nowMs) {
       runs.replace(
-          run -> run.lock().isPresent() && run.lock().get().expiresAtMs() <= nowMs,
-          run -> released(noted(Event.LOCK_EXPIRED, run)));
+          run -> run.expiresAtMs() <= nowMs && !run.backsOff(),
+          run -> failed(noted(Event.LOCK_EXPIRED, run), run.expiresAtMs()));
+      runs.replace(run -> run.expiresAtMs() <= nowMs, Run::unlocked);
       tidy();
     }
   }
@@ -229,6 +244,21 @@ final class SharePartition {
   /** When {@link #onTime} is due; {@link Long#MAX_VALUE} for never. */
   long nextExpiryMs() {
     return runs.nextExpiryMs();
+  }
+
+  /** A delivery has ended at that time, with neither an accept nor a reject. */
+  private Run failed(Run run, long endedMs) {
+    return withBackoff(released(run), endedMs);
+  }
+
+  private Run withBackoff(Run run, long fromMs) {
+    return needsBackoff(run)
+        ? run.lockedBy(RecordLock.backoff(fromMs + rules.backoffMs(run.deliveryCount())))
+        : run;
+  }
+
+  private boolean needsBackoff(Run run) {
+    return run.isAvailable() && rules.backoffMs(run.deliveryCount()) > 0;
   }
 
   private Run released(Run run) {
@@ -304,7 +334,15 @@ final class SharePartition {
 
   /** Whether a new leader would do exactly the same as this one. */
   boolean isAtRest() {
-    return !needsWrite() && runs.lockedRecords() == 0 && runs.archivingRecords() == 0;
+    return !needsWrite()
+        && runs.lockedRecords() == 0
+        && runs.archivingRecords() == 0
+        && !hasEndedBackoff();
+  }
+
+  /** Whether a record is available whose backoff would begin again if the state were loaded. */
+  boolean hasEndedBackoff() {
+    return runs.all().stream().anyMatch(this::needsBackoff);
   }
 
   Write nextWrite() {

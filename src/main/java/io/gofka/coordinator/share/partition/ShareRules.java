@@ -2,6 +2,8 @@ package io.gofka.coordinator.share.partition;
 
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS;
 import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
 import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
 import static io.gofka.platform.config.GroupConfigs.SHARE_ISOLATION_LEVEL;
@@ -27,6 +29,8 @@ record ShareRules(
     int deliveryCountLimit,
     int lockDurationMs,
     int maxRecordLocks,
+    int firstBackoffMs,
+    int maxBackoffMs,
     boolean allowsRenew,
     IsolationLevel isolationLevel,
     String autoOffsetReset,
@@ -38,6 +42,8 @@ record ShareRules(
         config.get(SHARE_DELIVERY_COUNT_LIMIT),
         config.get(SHARE_RECORD_LOCK_DURATION_MS),
         config.get(SHARE_PARTITION_MAX_RECORD_LOCKS),
+        config.get(GOFKA_SHARE_RETRY_BACKOFF_MS),
+        config.get(GOFKA_SHARE_RETRY_BACKOFF_MAX_MS),
         config.get(SHARE_RENEW_ACKNOWLEDGE_ENABLE),
         config.get(SHARE_ISOLATION_LEVEL).equals("read_committed")
             ? IsolationLevel.READ_COMMITTED
@@ -62,6 +68,15 @@ record ShareRules(
         yield ago.compareTo(Duration.ofMillis(timestampMs)) < 0 ? timestampMs - ago.toMillis() : 0;
       }
     };
+  }
+
+  /** The pause between this delivery of a record and the next; 0 if either doesn't exist. */
+  long backoffMs(int deliveryCount) {
+    if (deliveryCount < 1 || deliveryCount >= deliveryCountLimit) {
+      return 0;
+    }
+    int doublings = Math.min(deliveryCount - 1, Integer.SIZE - 1);
+    return Math.min((long) firstBackoffMs << doublings, maxBackoffMs);
   }
 
   /**

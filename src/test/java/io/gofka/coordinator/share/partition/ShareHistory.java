@@ -18,16 +18,27 @@ final class ShareHistory {
   record Held(long offset, String member, int leaderEpoch, long untilMs) {}
 
   final Set<Long> accepted = new HashSet<>();
+  final Map<Integer, Long> electionsMs = new HashMap<>();
   final Set<Long> rejected = new HashSet<>();
   final Set<Long> deadLetters = new HashSet<>();
 
   private final MemoryShareState state;
   private final int limit;
+  private final int backoffMs;
   private final Map<Long, TreeSet<Integer>> counts = new HashMap<>();
   private final Map<Long, List<Held>> holders = new HashMap<>();
   private final Map<Long, Integer> countWhenConfirmed = new HashMap<>();
 
-  ShareHistory(MemoryShareState state, int limit) {
+  /** The earliest time at which each delivery can have ended. */
+  private final Map<Held, Long> endsMs = new HashMap<>();
+
+  private final Map<Long, Held> lastDeliveries = new HashMap<>();
+
+  /**
+   * @param backoffMs after the first delivery; the maximum is three times as long
+   */
+  ShareHistory(MemoryShareState state, int limit, int backoffMs) {
+    this.backoffMs = backoffMs;
     this.state = state;
     this.limit = limit;
   }
@@ -50,14 +61,30 @@ final class ShareHistory {
           () -> offset + " has two holders");
     }
     earlier.add(held);
+    checkBackoff(held, count, nowMs);
+  }
+
+  private void checkBackoff(Held held, int count, long nowMs) {
+    Held last = lastDeliveries.put(held.offset(), held);
+    endsMs.put(held, held.untilMs());
+    long sinceMs =
+        last != null && last.leaderEpoch() == held.leaderEpoch()
+            ? endsMs.get(last)
+            : electionsMs.getOrDefault(held.leaderEpoch(), 0L);
+    assertTrue(
+        backoffMs == 0 || nowMs - sinceMs >= (long) Math.min(count - 1, 3) * backoffMs,
+        () -> held + " is delivery " + count + ", only " + (nowMs - sinceMs) + " ms later");
   }
 
   /** The member no longer relies on its locks. */
-  void onDisconnected(String member) {
-    holders.values().forEach(all -> all.removeIf(held -> held.member().equals(member)));
+  void onDisconnected(String member, long nowMs) {
+    holders.keySet().forEach(offset -> onReleased(offset, member, nowMs));
   }
 
-  void onReleased(long offset, String member) {
+  void onReleased(long offset, String member, long nowMs) {
+    holders.get(offset).stream()
+        .filter(held -> held.member().equals(member))
+        .forEach(held -> endsMs.merge(held, nowMs, Math::min));
     holders.get(offset).removeIf(held -> held.member().equals(member));
   }
 

@@ -53,11 +53,18 @@ final class ShareSimulation {
   private long lastAcquireId;
   private boolean stopped;
 
-  ShareSimulation(long seed) {
+  /**
+   * @param backoffMs after the first delivery; 0 for none
+   */
+  ShareSimulation(long seed, int backoffMs) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     oneLeader = seed % 3 == 0;
     int limit = 2 + random.nextInt(4);
-    history = new ShareHistory(world.states.get(0), limit);
+    history = new ShareHistory(world.states.get(0), limit, backoffMs);
+    if (backoffMs > 0) {
+      world.settings.put("gofka.share.retry.backoff.ms", "" + backoffMs);
+      world.settings.put("gofka.share.retry.backoff.max.ms", "" + 3 * backoffMs);
+    }
     world.settings.put("share.delivery.count.limit", "" + limit);
     world.settings.put("share.record.lock.duration.ms", "" + LOCK_MS);
     world.settings.put("share.partition.max.record.locks", "100");
@@ -102,6 +109,7 @@ final class ShareSimulation {
     ShareGroupsShell old = leaders.get(leaders.size() - 1).broker();
     int brokerId = leaders.size() % 2 + 1;
     world.elect(brokerId);
+    history.electionsMs.put(leaders.size(), time.nowMs());
     leaders.add(new Leader(world.start(brokerId), leaders.size()));
     ImageChange news = world.metadata();
     time.after(random.nextInt(20_000), () -> old.onMetadataChanged(news));
@@ -174,7 +182,7 @@ final class ShareSimulation {
   }
 
   private void disconnect(ShareMember member, Leader leader) {
-    history.onDisconnected(member.memberId());
+    history.onDisconnected(member.memberId(), time.nowMs());
     assertTrue(leader.broker().release(new ReleaseRecords(member)).succeeded());
   }
 
@@ -198,7 +206,7 @@ final class ShareSimulation {
       switch (types.get(i)) {
         case ACCEPT -> history.accepted.add(offset);
         case REJECT -> history.rejected.add(offset);
-        case RELEASE -> history.onReleased(offset, member);
+        case RELEASE -> history.onReleased(offset, member, time.nowMs());
         default -> {}
       }
     }

@@ -25,7 +25,8 @@ class ShareSimulationTest {
   @Test
   void noRecordIsLostOrDeliveredAgainstThePromises() {
     for (long seed : Seeds.of(1, 12, 15)) {
-      new ShareSimulation(seed).run();
+      new ShareSimulation(seed, 0).run();
+      new ShareSimulation(seed, seed % 2 == 0 ? 700 : 9_000).run();
     }
   }
 }

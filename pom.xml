@@ -80,6 +80,7 @@
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
     <pcollections.version>5.0.0</pcollections.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <re2j.version>1.8</re2j.version>
     <avro.version>1.12.2</avro.version>
     <wire.version>7.2.2</wire.version>
@@ -414,6 +415,12 @@
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
       <version>${pcollections.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <version>${fastcsv.version}</version>
       <optional>true</optional>
     </dependency>
     <!-- Patterns that clients send: RE2 takes linear time for any of them. -->
@@ -1084,6 +1091,10 @@
                 <relocation>
                   <pattern>com.squareup.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.com.squareup.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>de.siegmar.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.de.siegmar.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.netty.</pattern>

@@ -9,7 +9,7 @@ const pages = [
 ].map(([name, path]) => ({ name, kind: 'page', path }));
 
 const actions = [
-  ['Create a topic', '#create'], ['Send a message', '#send'], ['Delete a topic', '#delete'], ['Register a schema', '#register'], ['Move a group', '#reset'],
+  ['Create a topic', '#create'], ['Send a message', '#send'], ['Send a file', '#file'], ['Delete a topic', '#delete'], ['Register a schema', '#register'], ['Move a group', '#reset'],
   ['Balance the brokers', '/nodes#move?kind=balance'], ['Elect preferred leaders', '/nodes#move?kind=leaders'],
   ['Add a producer', '#producer'], ['Add a group', '#group'], ['End a transaction', '/transactions'], ['Break something', '/chaos'],
 ].map(([name, path]) => ({ name, kind: 'action', path }));

@@ -23,7 +23,7 @@ export function withQuery(path, values) {
 }
 
 /** The button that opens the form, unless only the cluster or a mirror writes to the topic. */
-export const sendButton = (name, { internal, mirror }, kind = '') => (internal || mirror ? nothing : html`<a class="btn ${kind}" href=${withQuery('#send', { topic: name })}>Send message</a>`);
+export const sendButton = (name, { internal, mirror }, kind = '') => (internal || mirror ? nothing : html`<a class="btn" href=${withQuery('#file', { topic: name })}>Send file</a><a class="btn ${kind}" href=${withQuery('#send', { topic: name })}>Send message</a>`);
 
 export const flowButton = name => (gap('flow') ? nothing : html`<a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>`);
 

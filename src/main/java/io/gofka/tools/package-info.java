@@ -5,8 +5,9 @@
  * <p>{@code admin} sends administrative requests, {@code balance} plans and runs moves of replicas,
  * {@code election} gives waiting partitions a leader, {@code removal} takes a node out of its
  * cluster, {@code aside} reads set-aside folders, {@code scrub} finds damaged records, and {@code
- * inspect} searches, filters and exports records. {@code clusterfile} makes a cluster match a file.
- * {@code doctor} checks a connection and a cluster. {@code loss} says what a change will delete.
- * {@code schema}, {@code streams} and {@code tiered} have what a command and its page share.
+ * inspect} searches, filters and exports records. {@code input} reads records from files. {@code
+ * clusterfile} makes a cluster match a file. {@code doctor} checks a connection and a cluster.
+ * {@code loss} says what a change will delete. {@code schema}, {@code streams} and {@code tiered}
+ * have what a command and its page share.
  */
 package io.gofka.tools;

@@ -91,6 +91,8 @@ class RequiredPermissionsTest {
         faults.begin COMMAND: chaos.users, DESCRIBE all
         faults.undo COMMAND: chaos.users, DESCRIBE all
         faults.undo-all COMMAND: chaos.users, DESCRIBE all
+        file.check RECORDS: WRITE TOPIC t
+        file.send COMMAND: WRITE TOPIC t
         find FIGURES: DESCRIBE all
         group.delete COMMAND: DELETE GROUP g
         group.forget COMMAND: DELETE GROUP g, READ TOPIC t

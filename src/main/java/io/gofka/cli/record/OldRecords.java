@@ -1,13 +1,12 @@
 package io.gofka.cli.record;
 
-import io.gofka.client.ConfigResource;
 import io.gofka.common.Clock;
 import io.gofka.common.SettingValues;
 import io.gofka.common.TopicRisks;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.input.TopicRules;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,20 +22,8 @@ record OldRecords(String topic, Optional<Long> retentionMs, String clusterOption
 
   private static final String RETENTION_MS = "retention.ms";
 
-  /** A user who may write to a topic may not always read its settings. */
   static OldRecords in(Tools tools, String topic, Duration limit, String clusterOptions) {
-    Map<String, String> values = new HashMap<>();
-    tools
-        .admin()
-        .settings(ConfigResource.topic(topic))
-        .ifNoItem()
-        .after(limit)
-        .fail()
-        .onFailure()
-        .recoverWithItem(Map.of())
-        .await()
-        .indefinitely()
-        .forEach((name, setting) -> setting.value().ifPresent(text -> values.put(name, text)));
+    Map<String, String> values = TopicRules.settingsOf(tools, topic, limit).await().indefinitely();
     return new OldRecords(
         topic,
         TopicRisks.limit(values, RETENTION_MS).filter(any -> TopicRisks.deletes(values)),

@@ -4,18 +4,34 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.StandardStreams;
-import io.gofka.cli.record.JsonLines.MissingValue;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
+import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
+import io.gofka.common.Clock;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.input.BadLineException;
+import io.gofka.tools.input.CsvInput;
+import io.gofka.tools.input.InputCheck;
+import io.gofka.tools.input.JsonLines.MissingValue;
+import io.gofka.tools.input.JsonReader;
+import io.gofka.tools.input.JsonValues;
+import io.gofka.tools.input.LineFormat;
+import io.gofka.tools.input.LineInput;
+import io.gofka.tools.input.LineReader;
+import io.gofka.tools.input.LineWarnings;
+import io.gofka.tools.input.RecordInput;
+import io.gofka.tools.input.RowOptions;
+import io.gofka.tools.input.TextLines;
+import io.gofka.tools.input.ToUtf8;
+import io.gofka.tools.input.TopicRules;
+import io.gofka.tools.input.WholeReader;
 import io.gofka.tools.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +49,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code gofka produce}: sends the lines or JSON objects of its input as records, or all of it as
- * one.
+ * {@code gofka produce}: sends the lines, CSV rows or JSON objects of its input as records, or all
+ * of it as one.
  */
 @Command(
     name = "produce",
@@ -46,10 +62,16 @@ import picocli.CommandLine.Spec;
       "'rpk topic consume' print them, or an array of them. Their key, value, headers",
       "and timestamp are used, and their partition with --keep-partitions.",
       "",
+      "With --csv, each row becomes a JSON object with a field for each column. What",
+      "'gofka consume --csv' has written becomes its records again. With --csv and",
+      "--jsonl, nothing of a FILE is sent if a row is bad; the standard input is sent",
+      "up to its first bad row.",
+      "",
       "Examples:",
       "  echo hello | gofka produce greetings",
       "  gofka produce orders orders.txt --key-separator :",
-      "  gofka produce orders orders.jsonl --value-schema",
+      "  gofka produce orders orders.csv --csv --key-column id --dry-run",
+      "  gofka produce orders orders.jsonl --jsonl --key-column id --value-schema",
       "  gofka produce pictures logo.png --whole --key logo",
       "  gofka consume orders --json | gofka produce copy --json"
     })
@@ -60,15 +82,14 @@ public final class ProduceCommand implements Callable<Integer> {
   private static final int MAX_REQUEST_BYTES = 32 << 20;
 
   @Mixin private ClientConnection connection;
+  @Mixin private FileOptions rows;
   @Mixin private FormatOptions formats;
   @Mixin private RecordOptions all;
   @Mixin private SchemaOptions schemas;
   @Spec private CommandSpec spec;
 
-  private InputReader reader;
-
-  /** With a schema, a blank line is skipped unless it is a value of that schema. */
-  private boolean skipsBlankLines;
+  /** What is being checked or sent. */
+  private RecordInput records;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Where to send the records.")
   private String topic;
@@ -101,7 +122,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
   @Option(
       names = "--keep-partitions",
-      description = "Send each JSON line to the partition that it names.")
+      description = "Send each exported record to the partition that it names.")
   private boolean keepPartitions;
 
   @Option(
@@ -112,11 +133,23 @@ public final class ProduceCommand implements Callable<Integer> {
   @Option(
       names = "--missing-value",
       paramLabel = "MEANING",
-      description = "What a JSON object without a value is: tombstone or empty. Default: an error.")
+      description =
+          "What an exported record without a value is: tombstone or empty. Default: an error.")
   private MissingValue missingValue;
+
+  @Option(
+      names = "--dry-run",
+      description = "Check the whole input and show its first records, but send nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--check-first",
+      description = "Send nothing if a line of FILE is bad. Default with --csv and --jsonl.")
+  private boolean checkFirst;
 
   @Override
   public Integer call() {
+    rows.check(connection, spec.commandLine().getParseResult());
     if (key != null && (readsJson() || formats.separator().isPresent())) {
       throw connection.mistake(
           "--key is for lines that have no keys of their own: leave out --key");
@@ -125,11 +158,20 @@ public final class ProduceCommand implements Callable<Integer> {
       throw connection.mistake("--whole sends one value: give its key by --key");
     }
     schemas.check(
-        connection, formats, key != null || readsJson() || formats.separator().isPresent());
+        connection,
+        formats,
+        key != null
+            || rows.isCsv()
+            || rows.keyColumn().isPresent()
+            || readsJson()
+            || formats.separator().isPresent());
     Map<String, Object> properties = new TreeMap<>(compression.property());
     properties.put("delivery.timeout.ms", connection.timeout().toMillis());
     properties.put("max.request.size", MAX_REQUEST_BYTES);
     try (InputStream in = input()) {
+      if (checkFirst && !canReadTwice()) {
+        throw connection.mistake("--check-first reads the input twice: save it, and name the file");
+      }
       return connection.use(properties, kafka -> produce(kafka, in));
     } catch (IOException unreadable) {
       return connection.fail(unreadable("The input", unreadable));
@@ -137,37 +179,93 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private int produce(Gofka kafka, InputStream in) {
+    Tools tools = Tools.of(kafka);
     TopicDescription existing = TopicLookup.find(connection, kafka, topic);
     SendReport report = new SendReport(spec.commandLine(), connection, topic);
-    Consumer<String> warnings = why -> report.warn(reader.place(), why);
-    LineSchemas found = schemas.find(connection, Tools.of(kafka), topic, warnings);
-    LineFormat format = all.applyTo(format(found, warnings), connection, existing);
-    all.checkLeaders(connection, Tools.of(kafka), existing);
-    skipsBlankLines = !whole && (found.encodes("key") || found.encodes("value"));
+    Optional<TopicRules> rules =
+        isStrict() || dryRun ? Optional.of(rules(tools, existing)) : Optional.empty();
+    RowOptions options = options(tools, rules, why -> report.warn(records.place(), why));
+    RecordInput.Step additions = all.additions(connection, existing);
+    all.checkLeaders(connection, tools, existing);
     warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
       String each = whole ? "All that you type is one record" : "Each line is a record";
       spec.commandLine().getErr().println(each + "; " + StandardStreams.endOfInput() + " ends.");
     }
     try {
-      reader = reader(in);
+      open(in, options, additions, rules);
+      if (!dryRun && !(isStrict() && canReadTwice())) {
+        return send(kafka, report);
+      }
+      InputCheck check = InputCheck.of(records, options);
+      if (dryRun || !check.problems().isEmpty()) {
+        return report.printCheck(check, dryRun);
+      }
+      try (InputStream again = Files.newInputStream(file)) {
+        open(again, options, additions, rules);
+        return send(kafka, report);
+      }
     } catch (IOException unreadable) {
       return connection.fail(unreadable("The input", unreadable));
     }
-    OldRecords old =
-        readsJson() || connection.option("--timestamp").isPresent()
-            ? OldRecords.in(
-                Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions())
-            : OldRecords.NONE;
-    return send(new SendRun(kafka, report, report::warn, old), format, report);
   }
 
-  /** With {@code --whole}, {@code --json} is only about what is printed. */
+  /** Whether a bad line ends the command. Otherwise the lines after it are still sent. */
+  private boolean isStrict() {
+    return checkFirst || rows.hasRows();
+  }
+
+  /**
+   * On macOS, a second reader of /dev/stdin or /dev/fd/N begins where the first reader has ended.
+   */
+  private boolean canReadTwice() {
+    return file != null
+        && Files.isRegularFile(file)
+        && !file.startsWith("/dev/stdin")
+        && !file.startsWith("/dev/fd");
+  }
+
+  private TopicRules rules(Tools tools, TopicDescription existing) {
+    return new TopicRules(
+        TopicRules.settingsOf(tools, topic, connection.timeout()).await().indefinitely(),
+        existing.partitions().size(),
+        MAX_REQUEST_BYTES,
+        compression != Compression.NONE);
+  }
+
+  private RowOptions options(Tools tools, Optional<TopicRules> rules, Consumer<String> warnings) {
+    return new RowOptions(
+        Topic.of(topic, Codec.bytes(), Codec.bytes()),
+        rows.keyColumn(),
+        formats.key(),
+        formats.value(),
+        keepPartitions,
+        Optional.ofNullable(missingValue),
+        rows.hasRows()
+            ? schemas.findStrictly(connection, tools, topic).forTopic(rules.orElseThrow())
+            : schemas.find(connection, tools, topic, warnings),
+        warnings);
+  }
+
+  /**
+   * With {@code --whole}, {@code --csv} and {@code --jsonl}, {@code --json} is only about what is
+   * printed.
+   */
   private boolean readsJson() {
-    return connection.json() && !whole;
+    return connection.json() && !whole && !rows.hasRows();
   }
 
   private void warnOfIdleOptions(SendReport report) {
+    if (rows.hasRows()) {
+      return;
+    }
+    if (String.valueOf(file).endsWith(".csv")
+        && !whole
+        && !readsJson()
+        && formats.separator().isEmpty()
+        && formats.value() == DataFormat.AUTO) {
+      report.warn("the command line", "each line is sent as text; add --csv to read columns");
+    }
     List<String> idle =
         readsJson()
             ? List.of("--key-separator", "--null")
@@ -180,12 +278,45 @@ public final class ProduceCommand implements Callable<Integer> {
     }
   }
 
-  private InputReader reader(InputStream in) throws IOException {
+  private void open(
+      InputStream in, RowOptions options, RecordInput.Step additions, Optional<TopicRules> rules)
+      throws IOException {
+    RecordInput read = read(in, options).then(additions);
+    records = rules.map(known -> known.applyTo(read, Clock.SYSTEM, options)).orElse(read);
+  }
+
+  private RecordInput read(InputStream in, RowOptions options) throws IOException {
     Optional<Charset> given = Optional.ofNullable(charset);
-    if (whole) {
-      return new WholeReader(given.isPresent() ? ToUtf8.of(in, given) : in);
+    if (rows.isCsv()) {
+      return new CsvInput(ToUtf8.of(in, given), rows.csvOptions(formats.nullText()), options);
     }
-    return readsJson() ? new JsonReader(ToUtf8.of(in, given)) : LineReader.of(in, given);
+    if (rows.hasRows()) {
+      return new LineInput(LineReader.of(in, given), new JsonValues(options), true);
+    }
+    if (whole) {
+      return new LineInput(
+          new WholeReader(given.isPresent() ? ToUtf8.of(in, given) : in), text(options), false);
+    }
+    // With a schema, a blank line is skipped unless it is a value of that schema.
+    boolean hasSchema = options.schemas().encodes("key") || options.schemas().encodes("value");
+    return readsJson()
+        ? new LineInput(new JsonReader(ToUtf8.of(in, given)), options.jsonRecords(), hasSchema)
+        : lines(LineReader.of(in, given), text(options), hasSchema);
+  }
+
+  private RecordInput lines(LineReader reader, LineFormat format, boolean skipsBlankLines) {
+    LineFormat guarded =
+        line -> {
+          Optional<String> refusal =
+              reader.line() == 1 && formats.value() == DataFormat.AUTO
+                  ? LineWarnings.ofFirstLine(line)
+                  : Optional.empty();
+          if (refusal.isPresent()) {
+            throw connection.mistake("Nothing is sent, because line 1 " + refusal.get());
+          }
+          return format.read(line);
+        };
+    return new LineInput(reader, guarded, skipsBlankLines);
   }
 
   private static CommandError unreadable(String what, IOException cause) {
@@ -208,23 +339,17 @@ public final class ProduceCommand implements Callable<Integer> {
     return Files.newInputStream(file);
   }
 
-  private LineFormat format(LineSchemas found, Consumer<String> warnings) {
-    Topic<byte[], byte[]> target = Topic.of(topic, Codec.bytes(), Codec.bytes());
-    if (readsJson()) {
-      Optional<MissingValue> missing = Optional.ofNullable(missingValue);
-      return new JsonLines(
-          target, formats.key(), formats.value(), keepPartitions, missing, found, warnings);
-    }
+  private LineFormat text(RowOptions options) {
     TextLines lines =
         new TextLines(
-            target,
+            options.topic(),
             formats.separator(),
             Optional.ofNullable(key),
             formats.key(),
             formats.value(),
             formats.nullText(),
-            found,
-            warnings);
+            options.schemas(),
+            options.warnings());
     if (!whole) {
       return lines;
     }
@@ -237,11 +362,18 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
-  private int send(SendRun run, LineFormat format, SendReport report) {
+  private int send(Gofka kafka, SendReport report) {
+    // In a strict run, the topic's rules warn of old records.
+    OldRecords old =
+        !isStrict() && (readsJson() || connection.option("--timestamp").isPresent())
+            ? OldRecords.in(
+                Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions())
+            : OldRecords.NONE;
+    SendRun run = new SendRun(kafka, report, report::warn, old);
     try (CtrlC unused = new CtrlC(() -> report.print(run, true))) {
-      sendAll(format, run);
-      if (run.isBroken()) {
-        report.stoppedAt(reader.place());
+      sendAll(run);
+      if (mustStop(run)) {
+        report.stoppedAt(records.place());
       }
       return report.print(run, false);
     } catch (IOException unreadable) {
@@ -253,26 +385,20 @@ public final class ProduceCommand implements Callable<Integer> {
     }
   }
 
-  private void sendAll(LineFormat format, SendRun run) throws IOException, InterruptedException {
-    boolean check = reader instanceof LineReader && formats.value() == DataFormat.AUTO;
-    for (; !run.isBroken(); check = false) {
-      Optional<byte[]> line = Optional.empty();
+  private boolean mustStop(SendRun run) {
+    return run.isBroken() || (isStrict() && run.failed() > 0);
+  }
+
+  private void sendAll(SendRun run) throws IOException, InterruptedException {
+    while (!mustStop(run)) {
       try {
-        line = reader.next();
-        if (line.isEmpty()) {
+        Optional<NewRecord> record = records.next();
+        if (record.isEmpty()) {
           return;
         }
-        Optional<String> refusal = check ? LineWarnings.ofFirstLine(line.get()) : Optional.empty();
-        if (refusal.isPresent()) {
-          throw connection.mistake("Nothing is sent, because line 1 " + refusal.get());
-        }
-        run.send(reader.place(), line.get().length, format.read(line.get()));
+        run.send(records.place(), RecordInput.bytes(record.get()), record.get());
       } catch (BadLineException bad) {
-        if (!skipsBlankLines
-            || line.isEmpty()
-            || !new String(line.get(), StandardCharsets.UTF_8).isBlank()) {
-          run.fail(reader.place(), bad);
-        }
+        run.fail(records.place(), bad.getCause() == null ? bad : bad.getCause());
       }
     }
   }

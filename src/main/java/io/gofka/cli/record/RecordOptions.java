@@ -9,6 +9,8 @@ import io.gofka.client.TopicDescription.Partition;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.input.JsonLines;
+import io.gofka.tools.input.RecordInput;
 import io.gofka.tools.inspect.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -39,13 +41,13 @@ final class RecordOptions {
       description = "Timestamp of the records, such as 2026-01-01T09:14. Default: now.")
   private String timestamp;
 
-  /** Makes records as another format does, and adds what the options say. */
-  LineFormat applyTo(LineFormat lines, ClientConnection connection, TopicDescription topic) {
+  /** Adds to a record what the options say. */
+  RecordInput.Step additions(ClientConnection connection, TopicDescription topic) {
     checkPartition(connection, topic);
     List<Header> added = headers(connection);
     Optional<Instant> time = time(connection);
-    return line -> {
-      NewRecord record = lines.read(line).headers(added);
+    return read -> {
+      NewRecord record = read.headers(added);
       record = time.isPresent() ? record.timestamp(time.get()) : record;
       return partition == null ? record : record.partition(partition);
     };
@@ -85,11 +87,6 @@ final class RecordOptions {
     connection.printWarnings();
   }
 
-  /** Whether a record can have this time. */
-  static boolean isTimestamp(Instant time) {
-    return !time.isBefore(Instant.EPOCH) && !time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE));
-  }
-
   private void checkPartition(ClientConnection connection, TopicDescription topic) {
     int partitions = topic.partitions().size();
     if (partition != null && (partition < 0 || partition >= partitions)) {
@@ -115,7 +112,7 @@ final class RecordOptions {
       return Optional.empty();
     }
     Optional<Instant> time = TimeText.parse(timestamp, ZoneId.systemDefault());
-    if (time.isEmpty() || !isTimestamp(time.get())) {
+    if (time.isEmpty() || !JsonLines.isTimestamp(time.get())) {
       throw connection.mistake(
           "--timestamp takes a time such as 2026-01-01T09:14; not '" + timestamp + "'");
     }

@@ -6,6 +6,7 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.schema.Version;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.input.LineSchemas;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
@@ -77,7 +78,8 @@ final class SchemaOptions {
     check(connection, "key", formats.key());
     check(connection, "value", formats.value());
     if (isAsked(connection, "key") && !hasKeys) {
-      throw connection.mistake("There are no keys to encode: give --key or --key-separator");
+      throw connection.mistake(
+          "There are no keys to encode: give --key or --key-separator, or --key-column for JSON lines");
     }
   }
 
@@ -109,6 +111,22 @@ final class SchemaOptions {
             RegistryOptions.await(hint(connection, tools, topic + "-value"))
                 .filter(hint -> !takesPlainJson(tools, topic))
                 .ifPresent(warnings));
+  }
+
+  /**
+   * As {@link #find}, but plain JSON for a topic with a schema is refused unless it is asked for.
+   */
+  LineSchemas findStrictly(ClientConnection connection, Tools tools, String topic) {
+    return new LineSchemas(
+        encoder(connection, tools, topic, "key"),
+        encoder(connection, tools, topic, "value"),
+        () -> {
+          if (RegistryOptions.await(hint(connection, tools, topic + "-value")).isPresent()) {
+            throw connection.mistake(
+                "There is a subject %s-value: add --value-schema to use its schema, or --value-format text to send plain JSON"
+                    .formatted(topic));
+          }
+        });
   }
 
   private static boolean takesPlainJson(Tools tools, String topic) {

@@ -4,8 +4,12 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.Counts;
+import io.gofka.tools.input.BadLineException;
+import io.gofka.tools.input.InputCheck;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine;
@@ -40,9 +44,48 @@ final class SendReport implements SendRun.Complaints {
     print(new CommandError(error.code(), about(place, error.message())));
   }
 
-  /** The cluster has gone away while the input was read. */
+  /** The rest of the input is left unread. */
   void stoppedAt(String place) {
     print(new CommandError("STOPPED", "Stopped: nothing after " + place + " was sent"));
+  }
+
+  /**
+   * Prints the result of a check after which nothing is sent.
+   *
+   * @return the exit code
+   */
+  int printCheck(InputCheck check, boolean withPreview) {
+    check.problems().forEach(bad -> add(bad.place(), new BadLineException(bad.reason())));
+    List<InputCheck.Shown> preview = withPreview ? check.preview() : List.of();
+    int bad = check.problems().size();
+    PrintWriter out = command.getOut();
+    if (connection.json()) {
+      out.println(
+          JsonObject.of("topic", topic, "sent", 0, "failed", bad, "unknown", 0)
+              .put("records", check.records())
+              .put("preview", new JsonArray(preview.stream().map(InputCheck.Shown::json).toList()))
+              .encode());
+    } else {
+      for (InputCheck.Shown record : preview) {
+        out.println(
+            about(
+                record.place(),
+                record.key().map(key -> "key " + key).orElse("no key")
+                    + ", "
+                    + record.value().map(value -> "value " + value).orElse("tombstone")));
+      }
+      out.println(
+          bad == 0
+              ? Counts.of(check.records(), "record")
+                  + " would be sent to "
+                  + topic
+                  + ". Nothing has been sent."
+              : "Nothing has been sent, because of "
+                  + (bad == InputCheck.MAX_PROBLEMS ? "at least " : "")
+                  + Counts.of(bad, "bad line")
+                  + ".");
+    }
+    return bad == 0 ? 0 : ServerRunner.FAILURE;
   }
 
   private static String about(String place, String message) {

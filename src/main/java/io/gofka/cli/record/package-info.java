@@ -1,6 +1,5 @@
 /**
- * The command {@code produce}. An {@link io.gofka.cli.record.InputReader} cuts the input into lines
- * or JSON objects, a {@link io.gofka.cli.record.LineFormat} makes records of them, {@link
+ * The command {@code produce}. {@link io.gofka.tools.input} makes records of the input, and {@link
  * io.gofka.cli.record.SendRun} sends them. {@code consume} has the same {@link
  * io.gofka.cli.record.FormatOptions}, and writes the JSON lines that are read here.
  *
@@ -9,7 +8,7 @@
  * <p>Lines are UTF-8, unless a byte order mark or {@code --charset} says otherwise. Input that
  * looks like a mistake, such as formatted JSON, is refused or gets a warning; {@code --value-format
  * text} turns these guesses off. If a line can't be sent, the command reports its number and goes
- * on.
+ * on, except with {@code --csv}, {@code --jsonl} or {@code --check-first}.
  *
  * <p>{@code produce --json} also reads the JSON of {@code kcat -J} and {@code rpk topic consume},
  * objects over several lines, and arrays of objects. Unknown and repeated fields are refused. A

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.StandardStreams;
-import io.gofka.cli.record.ToUtf8;
 import io.gofka.schema.language.SchemaLimits;
+import io.gofka.tools.input.ToUtf8;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

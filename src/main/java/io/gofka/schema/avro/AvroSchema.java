@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.gofka.schema.language.BareReader;
+import io.gofka.schema.language.JsonKind;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
@@ -117,6 +119,11 @@ public final class AvroSchema implements ParsedSchema {
   @Override
   public boolean allowsNumbers() {
     return Unions.hasNumber(schema);
+  }
+
+  @Override
+  public Set<JsonKind> kindsAt(List<String> path, Optional<String> message) {
+    return AvroKinds.at(schema, path);
   }
 
   @Override

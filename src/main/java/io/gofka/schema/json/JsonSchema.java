@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
+import io.gofka.schema.language.JsonKind;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.schema.language.SchemaSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A JSON Schema of draft 4 to 2020-12. Records are validated when they are written, and not when
@@ -85,6 +87,11 @@ public final class JsonSchema implements ParsedSchema {
   @Override
   public byte[] toJson(byte[] record, int payloadOffset) {
     return JsonText.compact(record, payloadOffset);
+  }
+
+  @Override
+  public Set<JsonKind> kindsAt(List<String> path, Optional<String> message) {
+    return Effort.bounded(bytes, () -> PropertyKinds.at(Rules.of(documents), path), Set::of);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gofka.schema.language;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -93,6 +94,15 @@ public interface ParsedSchema {
   /** Whether a whole key or value can be a number. */
   default boolean allowsNumbers() {
     return false;
+  }
+
+  /**
+   * The kinds of JSON that {@link #fromJson} takes for a field; none if the schema doesn't name it.
+   *
+   * @param path the names that lead to the field; empty for the whole key or value
+   */
+  default Set<JsonKind> kindsAt(List<String> path, Optional<String> message) {
+    return Set.of();
   }
 
   /**

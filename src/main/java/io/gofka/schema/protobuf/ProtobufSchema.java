@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.gofka.schema.language.AmbiguousMessageException;
 import io.gofka.schema.language.BareReader;
+import io.gofka.schema.language.JsonKind;
 import io.gofka.schema.language.Match;
 import io.gofka.schema.language.Normalization;
 import io.gofka.schema.language.ParsedSchema;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -225,6 +227,11 @@ public final class ProtobufSchema implements ParsedSchema {
   @Override
   public int indexBytes(byte[] payload) {
     return indexes().candidates(payload, 0).get(0).offset();
+  }
+
+  @Override
+  public Set<JsonKind> kindsAt(List<String> path, Optional<String> message) {
+    return ProtobufKinds.at(message(message.or(this::name).orElse("")), path);
   }
 
   @Override

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
  * would run as a formula gets an apostrophe in front. What would become another number or a date,
  * such as 007, is written as {@code ="007"}.
  *
- * @param columns none for all parts of a record
+ * @param columns none for all parts of a record, and their {@link CsvFormats}
  */
 public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements RecordPrinter {
   private static final List<Field> ALL =
@@ -33,24 +35,52 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements 
           "(?i)(?=.{1,255}$)(?=\\D*\\d)(?:[-+\\d.,:/e%$€£() ]|[ap]m"
               + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6})++");
 
-  private static final Pattern FORMULA = Pattern.compile("(?U)[\\t\\r]|\\s*+[-+=@＝＋－＠]");
+  /**
+   * Also behind apostrophes, so that a reader can tell the added apostrophe from the text's own.
+   */
+  private static final Pattern FORMULA = Pattern.compile("(?U)'*+(?:[\\t\\r]|\\s*+[-+=@＝＋－＠])");
+
+  private static final Pattern TEXT_FORMULA = Pattern.compile("=\"[^\"]*+\"");
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^ | $");
 
   public CsvPrinter {
-    columns = columns.isEmpty() ? ALL : List.copyOf(columns);
+    columns = List.copyOf(columns);
+  }
+
+  /** The text for which this printer writes a cell. */
+  public static String original(String cell) {
+    return cell.startsWith("'") && FORMULA.matcher(cell).lookingAt()
+        ? cell.substring(1)
+        : withoutTextFormula(cell);
+  }
+
+  /** 007 for {@code ="007"}, which many programs write for spreadsheets. */
+  public static String withoutTextFormula(String cell) {
+    return cell.startsWith("=") && TEXT_FORMULA.matcher(cell).matches()
+        ? cell.substring(2, cell.length() - 1)
+        : cell;
   }
 
   @Override
   public void begin(OutputStream out) throws IOException {
     out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
-    writeRow(columns.stream().map(Field::name), out);
+    writeRow(row(Field::name, () -> CsvFormats.COLUMN), out);
   }
 
   @Override
   public void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
     DecodedRecord decoded = decoder.decode(record);
     writeRow(
-        columns.stream().map(column -> column.cell(decoded).map(CsvPrinter::cell).orElse("")), out);
+        row(
+            column -> column.cell(decoded).map(CsvPrinter::cell).orElse(""),
+            () -> CsvFormats.of(decoded, decoder).cell()),
+        out);
+  }
+
+  private Stream<String> row(Function<Field, String> cell, Supplier<String> formats) {
+    return columns.isEmpty()
+        ? Stream.concat(ALL.stream().map(cell), Stream.of(formats.get()))
+        : columns.stream().map(cell);
   }
 
   private static String cell(FieldValue value) {

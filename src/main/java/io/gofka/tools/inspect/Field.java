@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class Field {
   public static final int MAX_COLUMNS = 50;
 
-  enum Part {
+  public enum Part {
     KEY,
     VALUE,
     HEADERS,
@@ -92,12 +92,19 @@ public final class Field {
     return name;
   }
 
-  Part part() {
+  /** The names that lead to the field; empty if the path has an index. */
+  public Optional<List<String>> names() {
+    return path.steps().stream().allMatch(JsonPath.Name.class::isInstance)
+        ? Optional.of(path.steps().stream().map(step -> ((JsonPath.Name) step).name()).toList())
+        : Optional.empty();
+  }
+
+  public Part part() {
     return part;
   }
 
   /** Whether it is a whole key or value, or all headers, rather than something in them. */
-  boolean isWhole() {
+  public boolean isWhole() {
     return path.steps().isEmpty();
   }
 

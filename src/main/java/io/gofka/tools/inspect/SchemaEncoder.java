@@ -10,12 +10,15 @@ import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.WireFormat;
+import io.gofka.schema.language.JsonKind;
 import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaLimits;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -49,6 +52,17 @@ public record SchemaEncoder(SchemaCache.Registered schema, Optional<String> mess
     return schema.entry().type() == SchemaType.PROTOBUF
         ? new SchemaEncoder(schema, message.or(() -> other))
         : this;
+  }
+
+  /** See {@link ParsedSchema#kindsAt}. */
+  public Set<JsonKind> kindsAt(List<String> path) {
+    try {
+      return path.size() > SchemaLimits.MAX_DEPTH
+          ? Set.of()
+          : schema.entry().parsed().kindsAt(path, message);
+    } catch (IllegalArgumentException unknownMessage) {
+      return Set.of(); // Encoding names this mistake.
+    }
   }
 
   /**

@@ -1,14 +1,14 @@
 package io.gofka.cli.consume;
 
-import static io.gofka.cli.record.Records.printed;
-import static io.gofka.cli.record.Records.utf8;
+import static io.gofka.tools.input.Records.printed;
+import static io.gofka.tools.input.Records.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.cli.record.Records;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
+import io.gofka.tools.input.Records;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.RecordDecoder;

@@ -8,6 +8,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Sender;
 import io.gofka.client.SentRecord;
+import io.gofka.tools.input.Records;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;

@@ -23,6 +23,8 @@ class DescribedAnswersTest {
       POST /topics {'name':'orders','partitions':1,'settings':{'retention.bytes':'10240MiB'}}
       POST /topics/{topic}/records {'key':'k','value':'v'}
       PUT /topics/{topic}/settings {'set':{'retention.ms':'1h30m'}}
+      POST /topics/{topic}/file/check {'type':'csv','text':'id,name\\n007,Ann'}
+      POST /topics/{topic}/file {'type':'csv','text':'id,name\\n007,Ann'}
       PUT /brokers/{broker}/settings {'set':{'log.retention.ms':'86400000'}}
       POST /topics/{topic}/settings/check {'set':{'retention.ms':'1'}}
       POST /brokers/{broker}/settings/check {'set':{'log.retention.ms':'1'}}

@@ -31,8 +31,8 @@ class ExportTest {
     printer.begin(out);
     printer.print(record(null, utf8("Zoë,\n\"a\""), new Header("h", utf8("x"))), out);
     assertEquals(
-        "\uFEFFtopic,partition,offset,time,key,value,headers\r\n"
-            + "orders,3,4711,2026-01-01T09:14:00Z,,\"Zoë,\n\"\"a\"\"\",\"[\"\"h=x\"\"]\"\r\n",
+        "\uFEFFtopic,partition,offset,time,key,value,headers,formats\r\n"
+            + "orders,3,4711,2026-01-01T09:14:00Z,,\"Zoë,\n\"\"a\"\"\",\"[\"\"h=x\"\"]\",\r\n",
         out.toString(StandardCharsets.UTF_8));
   }
 

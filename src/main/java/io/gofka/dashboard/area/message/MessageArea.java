@@ -117,6 +117,7 @@ public final class MessageArea implements Area {
     return Stream.of(
             List.of(steer, batches, facts.markersCall(), ExportCall.of(steps), schemas.call()),
             List.of(schemas.choices().call()),
+            new FileCalls(context, checks, schemas).calls(),
             questions.calls(),
             new RecordCommands(client, checks, questions, schemas).calls(),
             new DeadLetterCalls(context.client(), steps, checks).calls())

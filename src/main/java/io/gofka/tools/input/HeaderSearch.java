@@ -1,0 +1,130 @@
+package io.gofka.tools.input;
+
+import io.gofka.tools.input.CsvRows.Row;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the delimiter and the header in the start of a CSV file.
+ *
+ * @param rows of that start with this delimiter, without empty rows
+ * @param index of the header in the rows; the rows before it are a title
+ */
+record HeaderSearch(char delimiter, List<Row> rows, int index) {
+  /** In a tie the earlier delimiter wins: commas are the most likely to be part of the text. */
+  private static final String DELIMITERS = "\t;,|";
+
+  private static final int MAX_TITLE_ROWS = 10;
+
+  /** Excel takes the delimiter from such a first line. */
+  private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
+
+  private static final Pattern NUMBER_OR_DATE = Pattern.compile("\\s*+[-+]?\\d[-+\\d.,:/TZ ]*+");
+
+  static HeaderSearch in(String start, CsvOptions options) throws IOException {
+    Matcher declared = DECLARED.matcher(start);
+    boolean isDeclared = declared.lookingAt();
+    String delimiters = options.delimiter().orElse(isDeclared ? declared.group(1) : DELIMITERS);
+    long firstLine = options.headerLine().orElse(isDeclared ? 2L : 1L);
+    List<HeaderSearch> tries = new ArrayList<>();
+    for (int i = 0; i < delimiters.length(); i++) {
+      char delimiter = delimiters.charAt(i);
+      List<Row> rows = rowsOf(start, delimiter, firstLine);
+      // Writers don't quote a '|', so a single column of such texts would look like a titled table.
+      boolean mayHaveTitle = options.headerLine().isEmpty() && delimiter != '|';
+      tries.add(new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0));
+    }
+    HeaderSearch best = tries.get(Math.max(0, delimiters.indexOf(',')));
+    long mostRows = 0;
+    for (HeaderSearch each : tries) {
+      if (each.fittingRows() > mostRows) {
+        best = each;
+        mostRows = each.fittingRows();
+      }
+    }
+    return best;
+  }
+
+  private static List<Row> rowsOf(String start, char delimiter, long firstLine) throws IOException {
+    List<Row> rows = new ArrayList<>();
+    var reader = new CsvRows(new StringReader(start), delimiter, 1);
+    try {
+      for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
+        row.filter(each -> each.line() >= firstLine && each.width() > 0).ifPresent(rows::add);
+      }
+    } catch (BadLineException malformed) {
+      // The start may end inside a row. A real mistake is named when the file is read.
+    }
+    return rows;
+  }
+
+  /**
+   * A title is narrower than the table. Its rows have a single cell, or an empty row below them.
+   */
+  private static int titleRows(List<Row> rows) {
+    int[] widths = rows.stream().mapToInt(Row::width).filter(width -> width > 1).sorted().toArray();
+    int usualWidth = widths.length == 0 ? 1 : widths[widths.length / 2];
+    int title = 0;
+    for (int i = 0;
+        i + 1 < rows.size() && i < MAX_TITLE_ROWS && rows.get(i).width() < usualWidth;
+        i++) {
+      boolean single = rows.get(i).cells().stream().filter(cell -> !cell.isBlank()).count() == 1;
+      if ((single && title == i) || hasGapBelow(rows, i)) {
+        title = i + 1;
+      }
+    }
+    long below = rows.size() - title - 1L;
+    long wide = rows.stream().skip(title + 1L).filter(row -> row.cells().size() > 1).count();
+    return 2 * wide >= below && wide > 0 && rows.get(title).width() >= usualWidth ? title : 0;
+  }
+
+  private static boolean hasGapBelow(List<Row> rows, int index) {
+    Row row = rows.get(index);
+    return index + 1 < rows.size()
+        && rows.get(index + 1).line() > row.line() + String.join(",", row.cells()).lines().count();
+  }
+
+  private long fittingRows() {
+    if (rows.isEmpty() || rows.get(index).cells().size() < 2) {
+      return 0;
+    }
+    int width = rows.get(index).width();
+    return rows.stream()
+        .skip(index)
+        .filter(row -> row.width() <= width && row.cells().size() >= width)
+        .count();
+  }
+
+  long line() {
+    return rows.isEmpty() ? 1 : rows.get(index).line();
+  }
+
+  /** Refuses a header that could also be a record or a title. */
+  void requireCertainty() throws BadLineException {
+    if (rows.isEmpty()) {
+      return;
+    }
+    Optional<String> data = dataIn(rows.get(index));
+    if (data.isPresent()) {
+      throw new BadLineException(
+          "doesn't look like a header, because it has '%.40s'; add a row with the names of the columns, or set --header-line"
+              .formatted(data.get()));
+    }
+    if (rows.get(index).width() <= 2
+        && hasGapBelow(rows, index)
+        && dataIn(rows.get(index + 1)).isEmpty()) {
+      throw new BadLineException(
+          "could be the header or a title; set --header-line to %s or %s"
+              .formatted(line(), rows.get(index + 1).line()));
+    }
+  }
+
+  private static Optional<String> dataIn(Row row) {
+    return row.cells().stream().filter(NUMBER_OR_DATE.asMatchPredicate()).findFirst();
+  }
+}

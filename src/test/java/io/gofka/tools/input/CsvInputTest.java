@@ -1,0 +1,205 @@
+package io.gofka.tools.input;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ManualClock;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In the tables of cases, a tilde is a line break. */
+class CsvInputTest {
+  private static List<String> read(String text, CsvOptions csv, String key) throws IOException {
+    return Inputs.all(Inputs.csv(text.replace("~", "\r\n"), csv, Inputs.plain(key)));
+  }
+
+  private static void assertSome(String start, List<String> rows) {
+    assertTrue(rows.stream().anyMatch(row -> row.startsWith(start)), rows.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+      id,name,price~007,"Ann~""A"", B","1,5"                                  # 2
+      id\tname\tprice~007\t"Ann~""A"", B"\t1,5~                               # 2
+      id|name|price~="007"|"Ann~""A"", B"|1,5~~                               # 2
+      sep=;~id;name;price~007;"Ann~""A"", B";1,5                              # 3
+      Orders, March;;~;;~id;name;price~;;~007;"Ann~""A"", B";1,5~;;           # 5
+      Orders~Exported;2026-01-01~~id; name ;price;;~007;"Ann~""A"", B";1,5;;  # 5
+      ~;Orders;;~;id;name;price~;007;"Ann~""A"", B";1,5                       # 4
+      """)
+  void everyFormOfASheetGivesTheSameRecord(String text, int line) throws IOException {
+    assertEquals(
+        List.of(
+            "line "
+                + line
+                + " 007 {\"id\":\"007\",\"name\":\"Ann\\r\\n\\\"A\\\", B\",\"price\":\"1,5\"}"),
+        read("\uFEFF" + text, CsvOptions.DEFAULT, "id"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      id,a~1,"x~y"~2~3,z      # line 4: has 1 cell, but the header has 2
+      id,a~1,x,y~2,x,y        # line 2: has 3 cells, but the header has 2
+      id~a~b,c~d~e            # line 3: has 2 cells, but the header has 1
+      id,a~1,x~2,"y~3,z       # line 3: a quote in this row is never closed
+      id,a~1,"x~2,"y"~        # line 2: text follows the closing quote
+      id,a~,x                 # line 2: no key
+      id,a,a~1,2,3            # line 1: two columns are named 'a'
+      ID,a~1,2                # line 1: there is no column 'id'; the header has: ID, a
+      ,id~0,a~1,b             # line 2: column 1 has '0', but no name
+      id,a~1,x~id,a           # line 3: repeats the header
+      1,x~2,y                 # line 1: doesn't look like a header
+      Shop,North~~id,a~1,x    # line 1: could be the header or a title
+      """)
+  void badRowIsNamedByItsLine(String text, String problem) throws IOException {
+    assertSome(problem, read(text, CsvOptions.DEFAULT, "id"));
+  }
+
+  @Test
+  void rowInAnotherCharsetIsNamed() throws IOException {
+    var latin = new ByteArrayInputStream("a,b\nx,y\nZoë,y".getBytes(ISO_8859_1));
+
+    assertSome(
+        "line 3: not UTF-8",
+        Inputs.all(new CsvInput(latin, CsvOptions.DEFAULT, Inputs.plain(null))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"\n", "xx", ",,"})
+  void endlessRowIsRefused(String firstAndRepeated) throws IOException {
+    InputStream endless =
+        new InputStream() {
+          @Override
+          public int read() {
+            return firstAndRepeated.charAt(1);
+          }
+
+          @Override
+          public int read(byte[] target, int offset, int length) {
+            Arrays.fill(target, offset, offset + length, (byte) read());
+            return length;
+          }
+        };
+    var in =
+        new SequenceInputStream(
+            new ByteArrayInputStream(Records.utf8("a,b\n1," + firstAndRepeated)), endless);
+
+    assertSome(
+        "line 2: the row has more than",
+        Inputs.all(new CsvInput(in, CsvOptions.DEFAULT, Inputs.plain(null))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      ; #   # 19,90                # {"n":19.90}
+      ; #   # -1.234,5             # {"n":-1234.5}
+      ; #   # 0,125                # {"n":0.125}
+      ; #   # 1.234                # set --decimal-mark
+      ; # , # 1.234                # {"n":1234}
+      ; # . # 1.234                # {"n":1.234}
+      ; # , # 1.5                  # set --decimal-mark
+      , #   # 1.234                # {"n":1.234}
+      , #   # "1,234"              # set --decimal-mark
+      , #   # "1 234,567"          # set --decimal-mark
+      , #   # "1,234.50"           # {"n":1234.50}
+      , #   # 12345678901234567891 # {"n":12345678901234567891}
+      , #   # TRUE                 # {"n":true}
+      , #   # 007                  # make the field a string
+      , #   # 5%                   # not a number such as 19.9
+      """)
+  void numberHasOneMeaningOrIsRefused(String delimiter, String mark, String cell, String end)
+      throws IOException {
+    var csv =
+        new CsvOptions(
+            Optional.of(delimiter),
+            Optional.empty(),
+            Optional.ofNullable(mark),
+            Optional.empty(),
+            List.of("n"),
+            List.of(),
+            false);
+
+    String row = read("n~" + cell, csv, null).get(0);
+
+    assertTrue(row.endsWith(end), row);
+  }
+
+  @Test
+  void givenHeaderLineAndTableOverrideWhatIsDetected() throws IOException {
+    var csv =
+        new CsvOptions(
+            Optional.empty(),
+            Optional.of(2L),
+            Optional.empty(),
+            Optional.of("NA"),
+            List.of(),
+            List.of("2026"),
+            true);
+
+    assertEquals(
+        List.of("line 3 null {\"key\":\"k\",\"value\":null}"),
+        read("a,b,c~key,value,2026~k,NA,1", csv, null));
+  }
+
+  @Test
+  void exportedFieldsAreNestedAgainAndAnEmptyValueIsNoTombstone() throws IOException {
+    assertEquals(
+        List.of(
+            "line 2 007 {\"to\":{\"name\":\"=A1\"}}",
+            "line 3: no value; set --missing-value to tombstone or empty"),
+        read("key,value.to.name,value.note~=\"007\",'=A1,~k,,", CsvOptions.DEFAULT, null));
+  }
+
+  @Test
+  void whatTheBrokersWouldRefuseIsABadRow() throws IOException {
+    var rules =
+        new TopicRules(
+            Map.of(
+                "max.message.bytes",
+                "100",
+                "cleanup.policy",
+                "compact",
+                "message.timestamp.after.max.ms",
+                "1000"),
+            1,
+            1000,
+            false);
+    String text = "key,value,time\n,v,\nk," + "v".repeat(50) + ",\nk,v,2999-01-01\nk,v,";
+
+    List<String> rows =
+        Inputs.all(
+            rules.applyTo(
+                Inputs.csv(text, CsvOptions.DEFAULT, Inputs.plain(null)),
+                new ManualClock(),
+                Inputs.plain(null)));
+
+    List.of(
+            "line 2: no key",
+            "line 3: the record takes 119 bytes",
+            "line 4: the time",
+            "line 5 k v")
+        .forEach(row -> assertSome(row, rows));
+  }
+}

@@ -5,6 +5,7 @@ import { count, plural, short, span } from './format.js';
 import { brief } from './lag.js';
 import { note, sentences, toast } from './parts.js';
 import { rights } from './rights.js';
+import { withQuery } from './topic.js';
 
 const places = [['end', 'To the end'], ['back', '10 min back'], ['start', 'To the start']];
 const BACK_MS = 600_000;
@@ -98,7 +99,7 @@ export class GroupMove {
     const { group, members, records, reads } = this.#state;
     const plan = this.#to === 'end' ? { again: 0, skipped: records, reads } : this.#plan;
     const [what, rest] = plan ? effect(brief(group), plan) : ['…', ''];
-    return html`<section class="panel"><header><h2>Move the group</h2></header><div class="pad reset">
+    return html`<section class="panel"><header><h2>Move the group</h2>${this.#state.topics.length > 1 ? html`<span class="quiet small">in all ${count(this.#state.topics.length)} topics</span>` : nothing}</header><div class="pad reset">
       <span class="seg fill" role="group" aria-label="Where to">${places.map(([to, text]) => html`<button type="button" aria-pressed=${to === this.#to} @click=${() => this.#choosePlace(to)}>${text}</button>`)}</span>
       <div class="say ${this.#refused ? 'bad' : ''}" aria-live="polite">${this.#refused ? html`<b>${sentences(this.#refused)[0]}</b><br><span class="quiet">${sentences(this.#refused)[1]}</span>` : html`<b>${what}</b><br><span class="quiet">${rest} ${busy(members)}</span>`}</div>
       ${rights.commands ? this.#buttons(plan) : html`<p class="quiet small">${rights.remedy}</p>`}</div></section>`;
@@ -107,7 +108,7 @@ export class GroupMove {
   #buttons(plan) {
     const { group, members, topics } = this.#state;
     return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `${group} is moved.`)}>Move ${brief(group)}</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>Another place …</a></div>
-      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => this.#askToDelete()}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button></div>`}`;
+      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => this.#askToDelete()}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button>${this.#state.type === 'share' ? nothing : html`<a class="btn bare tiny" href=${withQuery('#skip', { group, topic: topics.length === 1 ? topics[0] : '' })}>Skip a record …</a>`}</div>`}`;
   }
 
   async #askToDelete() {

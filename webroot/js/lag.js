@@ -1,7 +1,7 @@
 // Lag as people see it: an axis of time from now to a day ago, and the way in which a group is going.
 import { html } from '/lib/lit-html/lit-html.js';
 import { now } from './feed.js';
-import { count, plural, span } from './format.js';
+import { plural, span } from './format.js';
 import { css } from './parts.js';
 
 const SOONEST = 0.1;
@@ -34,14 +34,6 @@ export function spark(line) {
   return html`<svg class="spark" viewBox="0 0 110 26" preserveAspectRatio="none" role="img" aria-label=${path ? `at most ${span(Math.max(...line))} behind` : 'not known yet'}><path d=${path}/></svg>`;
 }
 
-/** Who holds the group up, when that is one of several. */
-function slowMember(who) {
-  const members = Object.values(who).sort((a, b) => b.behind - a.behind);
-  if (members.length < 2 || members[0].behind < 5 || members[1].behind > members[0].behind / 3) return '';
-  const others = members.slice(1);
-  return `${members[0].name} is the slow member; ${others.length === 1 ? `${others[0].name} keeps up` : `the ${count(others.length)} others keep up`}.`;
-}
-
 /** A name for headings and buttons: of a very long one, the begin and the end. */
 export const brief = name => ([...name].length > 64 ? `${[...name].slice(0, 40).join('')}…${[...name].slice(-20).join('')}` : name);
 
@@ -60,9 +52,9 @@ export function sentence(group) {
     case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${plural(group.records, 'record')} ${group.records === 1 ? 'waits' : 'wait'} for its next member.`]
       : [`${name} has no members.`, 'It has read everything so far.'];
     case 'rebalancing': return [`${name} shares its partitions anew.`, 'Its members go on reading when that is done.'];
-    case 'falling behind': return [`${behind} and losing ground.`, slowMember(group.who) || (reads && `${reads}, and more arrive.`)];
+    case 'falling behind': return [`${behind} and losing ground.`, reads && `${reads}.`];
     case 'catching up': return [`${behind} and catching up.`, reads && `${reads}, more than arrive.`];
-    case 'behind': return [`${behind}.`, slowMember(group.who) || (reads && `${reads}.`)];
+    case 'behind': return [`${behind}.`, reads && `${reads}.`];
     default: return group.records && group.behind >= 1 ? [`${behind} and keeps up.`, reads ? `${reads}, as many as arrive.` : ''] : [`${name} keeps up.`, reads ? `${reads}, as many as arrive.` : 'There is nothing left to read.'];
   }
 }

@@ -56,7 +56,7 @@ export function open({ group = '', topic = '' }) {
   function picture() {
     const [reach, few] = reachOf(plan.rows.flatMap(row => [row.was, row.then]));
     return html`<div class="moves">${axis(reach, few)}
-      ${plan.rows.map(row => move(row, place(row.was, reach), place(row.then, reach)))}
+      ${plan.rows.map((row, i) => html`${state?.topics?.length > 1 && row.topic !== plan.rows[i - 1]?.topic ? html`<p class="small clip">${row.topic}</p>` : nothing}${move(row, place(row.was, reach), place(row.then, reach))}`)}
       ${plan.partitions > plan.rows.length ? html`<p class="small quiet">and ${plural(plan.partitions - plan.rows.length, 'partition')} more</p>` : nothing}</div>`;
   }
 

@@ -7,7 +7,8 @@ import { go, keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
 import { gap } from '../gaps.js';
-import { axis, brief, late, reachOf, sentence, spark, stretch } from '../lag.js';
+import { axis, brief, late, reachOf, spark, stretch } from '../lag.js';
+import { advice, headline } from '../lag-cause.js';
 import { empty, gapNotes, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
@@ -90,8 +91,9 @@ export function open(main, place) {
 
   const page = () => html`<section class="hero">${gap('groups') && !group?.group ? health(undefined, chosen ? `Nothing is known of ${brief(chosen)}.` : 'The groups are not known.', gap('groups').kind === 'pending' ? gap('groups').why : '')
       : !list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
-      : group?.group ? application.health() ?? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
+      : group?.group ? application.health() ?? headline(group) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
     ${gapNotes('groups', 'offsets')}
+    ${group?.group ? advice(group) : nothing}
     ${isLong() && named && group?.group ? html`<p><a class="btn" href=${withQuery('/groups', { ...query, p: '', tasks: '', find: '' })}>Back to the list of ${count(list.found)}</a></p>` : listing()}
     ${group?.group && (named || !isLong()) ? details() : nothing}`;
 

@@ -101,6 +101,8 @@ class RequiredPermissionsTest {
         group.offsets FIGURES: DESCRIBE GROUP g
         group.plan FIGURES: DESCRIBE GROUP g
         group.remove COMMAND: READ GROUP g
+        group.skip COMMAND: READ GROUP g, READ TOPIC t
+        group.skip.plan FIGURES: DESCRIBE GROUP g, READ TOPIC t
         letters.preview RECORDS: READ TOPIC t
         letters.send COMMAND: READ TOPIC t
         me FIGURES: nothing

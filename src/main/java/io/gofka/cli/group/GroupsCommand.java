@@ -35,6 +35,8 @@ import picocli.CommandLine.Spec;
       GroupsCommand.ListGroups.class,
       GroupsCommand.Describe.class,
       GroupHistory.class,
+      ExplainLag.class,
+      SkipRecord.class,
       ResetGroup.class,
       RemoveMember.class,
       GroupsCommand.Delete.class,

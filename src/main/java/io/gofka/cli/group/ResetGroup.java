@@ -6,6 +6,7 @@ import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.topic.TopicLookup;
+import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.PartitionReset;
@@ -16,6 +17,7 @@ import io.gofka.tools.admin.Tools;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reset",
     description = {
-      "Reset a group's offsets in a topic. Its consumers must be stopped.",
+      "Reset a group's offsets in a topic, or in all its topics. Its consumers must be stopped.",
       "Shows what the group would read again or skip, and asks."
     },
     abbreviateSynopsis = true,
@@ -38,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  gofka groups reset billing --topic orders --to 2h --dry-run",
       "  gofka groups reset billing --topic orders --to 2026-01-01T09:14",
-      "  gofka groups reset billing --topic orders --partition 3 --to +1    (skips one)"
+      "  gofka groups reset billing --all-topics --to earliest"
     })
 final class ResetGroup implements Callable<Integer> {
   private static final Pattern SHIFT = Pattern.compile("[+-]\\d{1,18}");
@@ -53,9 +55,11 @@ final class ResetGroup implements Callable<Integer> {
   @Option(
       names = "--topic",
       paramLabel = "TOPIC",
-      required = true,
       description = "The topic whose offsets are reset.")
   private String topic;
+
+  @Option(names = "--all-topics", description = "Reset every topic in which the group has offsets.")
+  private boolean allTopics;
 
   @Option(
       names = "--partition",
@@ -70,29 +74,60 @@ final class ResetGroup implements Callable<Integer> {
       required = true,
       description =
           PositionText.FORMS
-              + "; a number of records forward or back, as in +1 or -100; or offsets by partition, as in 0=4711,1=93.")
+              + "; a number of offsets forward or back, as in +1 or -100; or offsets by partition, as in 0=4711,1=93.")
   private String to;
 
   @Override
   public Integer call() {
     boolean shift = SHIFT.matcher(to).matches();
-    List<ResetTarget> fixed =
-        shift ? List.of() : to.contains("=") ? listed() : moved(connection.position("--to", to));
+    checkTopicChoice();
+    List<ResetTarget> listed = to.contains("=") ? listed() : List.of();
+    Optional<Position> position =
+        shift || !listed.isEmpty()
+            ? Optional.empty()
+            : Optional.of(connection.position("--to", to));
     return connection.use(
         kafka -> {
-          TopicLookup.find(connection, kafka, topic);
+          List<String> topics = topics(kafka);
           Tools tools = Tools.of(kafka);
           // A preview is useful while members run, and scripts get the plan also with a refusal.
           if (!options.isDryRun() && !connection.json()) {
             connection.await(tools.groups().requireNoMembers(group));
           }
-          List<ResetTarget> targets = shift ? shifted(tools, Long.parseLong(to)) : fixed;
+          List<ResetTarget> targets =
+              shift
+                  ? shifted(tools, Long.parseLong(to))
+                  : position.map(it -> moved(topics, it)).orElse(listed);
           List<PlannedReset> plans =
               targets.stream()
                   .map(each -> connection.await(tools.groups().planReset(group, each)))
                   .toList();
           return options.carryOut(connection, plans, this::print);
         });
+  }
+
+  private void checkTopicChoice() {
+    if (allTopics == (topic != null)) {
+      throw connection.mistake("Give either --topic TOPIC or --all-topics");
+    }
+    if (allTopics && (!partitions.isEmpty() || to.contains("="))) {
+      throw connection.mistake(
+          "Partitions belong to one topic: give --topic TOPIC instead of --all-topics");
+    }
+  }
+
+  private List<String> topics(Gofka kafka) {
+    if (!allTopics) {
+      TopicLookup.find(connection, kafka, topic);
+      return List.of(topic);
+    }
+    GroupLookup.find(connection, kafka, group);
+    var offsets = connection.await(Tools.of(kafka).groups().committedOffsets(group));
+    if (offsets.isEmpty()) {
+      throw connection.mistake(
+          "Group '%s' has no offsets in any topic; give --topic TOPIC".formatted(group));
+    }
+    return offsets.keySet().stream().map(TopicPartition::topic).distinct().toList();
   }
 
   private List<ResetTarget> listed() {
@@ -115,9 +150,11 @@ final class ResetGroup implements Callable<Integer> {
     return List.copyOf(targets.values());
   }
 
-  private List<ResetTarget> moved(Position position) {
+  private List<ResetTarget> moved(List<String> topics, Position position) {
     if (partitions.isEmpty()) {
-      return List.of(new ResetTarget(topic, OptionalInt.empty(), position));
+      return topics.stream()
+          .map(name -> new ResetTarget(name, OptionalInt.empty(), position))
+          .toList();
     }
     return partitions.stream()
         .map(number -> new ResetTarget(topic, OptionalInt.of(number), position))
@@ -137,7 +174,7 @@ final class ResetGroup implements Callable<Integer> {
   }
 
   private boolean isChosen(TopicPartition partition) {
-    return partition.topic().equals(topic)
+    return (allTopics || partition.topic().equals(topic))
         && (partitions.isEmpty() || partitions.contains(partition.partition()));
   }
 
@@ -149,7 +186,11 @@ final class ResetGroup implements Callable<Integer> {
         plans.size() == 1
             ? Sentences.begin(plans.get(0) + ".")
             : "%s: %s records of %s are read again, %s are skipped."
-                .formatted(group, Counts.text(again), topic, Counts.text(skipped)));
+                .formatted(
+                    group,
+                    Counts.text(again),
+                    allTopics ? "its topics" : topic,
+                    Counts.text(skipped)));
     if (changes.isEmpty()) {
       return;
     }
@@ -158,7 +199,7 @@ final class ResetGroup implements Callable<Integer> {
             .numbers("PARTITION", "FROM", "TO", "AGAIN", "SKIPPED");
     for (PartitionReset change : changes) {
       table.add(
-          change.partition().partition(),
+          allTopics ? change.partition() : change.partition().partition(),
           Counts.text(change.from()),
           Counts.text(change.to()),
           Counts.text(change.readAgain()),

@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 
@@ -22,7 +24,7 @@ import java.util.Set;
  * partitions. Fetches as little as possible, since whole batches come. Confined to the client's
  * event loop.
  */
-final class FirstRecords implements FetchListener {
+public final class FirstRecords implements FetchListener {
   private static final int MAX_BYTES = 8 * 1024 * 1024;
   private static final int MAX_PARTITION_BYTES = 16 * 1024;
 
@@ -33,7 +35,7 @@ final class FirstRecords implements FetchListener {
    * @param from offset
    * @param end first offset that isn't of interest
    */
-  record Range(TopicPartition partition, long from, long end) {}
+  public record Range(TopicPartition partition, long from, long end) {}
 
   /**
    * What was found; ranges that can't be read are in neither.
@@ -50,10 +52,11 @@ final class FirstRecords implements FetchListener {
   private final Map<TopicPartition, Queue<Range>> open = new HashMap<>();
 
   private final Found found = new Found(new HashMap<>(), new HashSet<>());
+  private final Map<TopicPartition, OptionalLong> offsets = new HashMap<>();
   private final Promise<Found> answer = Promise.promise();
   private final Fetcher fetcher;
 
-  private FirstRecords(Cluster cluster, Collection<Range> ranges) {
+  private FirstRecords(Cluster cluster, Collection<Range> ranges, boolean readCommitted) {
     this.cluster = cluster;
     ranges.stream()
         .sorted(Comparator.comparingLong(Range::from))
@@ -63,7 +66,12 @@ final class FirstRecords implements FetchListener {
         new Fetcher(
             cluster,
             new FetchSettings(
-                1, MAX_BYTES, FetchSettings.defaults().maxWaitMs(), MAX_PARTITION_BYTES, true, ""),
+                1,
+                MAX_BYTES,
+                FetchSettings.defaults().maxWaitMs(),
+                MAX_PARTITION_BYTES,
+                readCommitted,
+                ""),
             this);
   }
 
@@ -71,7 +79,34 @@ final class FirstRecords implements FetchListener {
   static Future<Found> find(Cluster cluster, Collection<Range> ranges) {
     return ranges.isEmpty()
         ? Future.succeededFuture(new Found(Map.of(), Set.of()))
-        : new FirstRecords(cluster, ranges).run();
+        : new FirstRecords(cluster, ranges, true).run();
+  }
+
+  /**
+   * The offset of each range's first record; empty for a range without records. Never fails: a
+   * partition that can't be read is missing.
+   *
+   * @param ranges at most one in each partition
+   */
+  public static Future<Map<TopicPartition, OptionalLong>> offsets(
+      Cluster cluster, Collection<Range> ranges, boolean readCommitted) {
+    Map<TopicPartition, OptionalLong> all = new HashMap<>();
+    ranges.stream()
+        .filter(range -> range.from >= range.end)
+        .forEach(range -> all.put(range.partition, OptionalLong.empty()));
+    List<Range> toRead = ranges.stream().filter(range -> range.from < range.end).toList();
+    if (toRead.isEmpty()) {
+      return Future.succeededFuture(all);
+    }
+    FirstRecords search = new FirstRecords(cluster, toRead, readCommitted);
+    return search
+        .run()
+        .map(
+            found -> {
+              found.empty.forEach(range -> all.put(range.partition, OptionalLong.empty()));
+              all.putAll(search.offsets);
+              return all;
+            });
   }
 
   private Future<Found> run() {
@@ -103,6 +138,7 @@ final class FirstRecords implements FetchListener {
         Range range = ranges.remove();
         if (record.offset() < range.end) {
           found.timesMs.put(range, record.timestampMs());
+          offsets.put(partition, OptionalLong.of(record.offset()));
         } else {
           found.empty.add(range);
         }

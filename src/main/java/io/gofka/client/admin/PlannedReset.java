@@ -21,6 +21,11 @@ public final class PlannedReset implements OffsetReset {
     return plans.stream().flatMap(plan -> plan.partitions.stream()).toList();
   }
 
+  /** The same reset, described by another sentence. */
+  public PlannedReset saying(String other) {
+    return new PlannedReset(partitions, other, action);
+  }
+
   @Override
   public List<Change> changes() {
     return partitions.stream().map(PartitionReset::change).toList();

@@ -33,12 +33,13 @@ public record SavedOffsets(String group, SortedMap<TopicPartition, Long> offsets
         .map(
             it ->
                 "gofka groups reset --topic=%s --to %s%s %s"
-                    .formatted(it.getKey(), it.getValue(), options, groupAsArgument()))
+                    .formatted(it.getKey(), it.getValue(), options, asLastArgument(group)))
         .toList();
   }
 
-  private String groupAsArgument() {
-    return group.matches("\\w[\\w.-]*") ? group : "-- '" + group.replace("'", "'\\''") + "'";
+  /** A name as the last argument of a command, for a POSIX shell. */
+  public static String asLastArgument(String name) {
+    return name.matches("\\w[\\w.-]*") ? name : "-- '" + name.replace("'", "'\\''") + "'";
   }
 
   public JsonArray json() {

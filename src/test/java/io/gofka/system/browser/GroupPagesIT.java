@@ -8,12 +8,16 @@ import io.gofka.client.Gofka;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
 import io.gofka.support.InLongRuns;
+import io.gofka.system.FailingConsumer;
+import io.gofka.system.KafkaClients;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -130,6 +134,34 @@ class GroupPagesIT {
     BROWSER.click(Kind.BUTTON, "Delete audit");
     BROWSER.see("audit can’t be deleted now.");
     audit.close();
+  }
+
+  @Test
+  void aStuckPartitionLeadsToItsRecordWhichIsSkipped() {
+    kafka.admin().ensureTopic("parcels", 2).await().atMost(LIMIT);
+    try (var producer = KafkaClients.producer(NODE.bootstrap(), Map.of())) {
+      List.of("before", "poison", "after")
+          .forEach(value -> producer.send(new ProducerRecord<>("parcels", 1, null, value)));
+    }
+    try (var consumer = new FailingConsumer(NODE.bootstrap(), "courier", "parcels")) {
+      BROWSER.open(page + "/groups/courier");
+      BROWSER.see("courier is stuck at offset 1 of parcels-1.");
+      BROWSER.click(Kind.LINK, "Show the record");
+      BROWSER.see("poison");
+      BROWSER.open(page + "/groups/courier");
+      BROWSER.click(Kind.LINK, "Skip the record");
+      BROWSER.see("courier has 1 member.");
+      assertEquals(List.of("before"), consumer.processed());
+    }
+    BROWSER.see("courier skips the record at offset 1 of parcels-1");
+    BROWSER.click(Kind.BUTTON, "Skip offset 1");
+    BROWSER.seeNot("Let courier skip a record");
+    try (var consumer = new FailingConsumer(NODE.bootstrap(), "courier", "parcels")) {
+      Await.until("the consumer goes on", () -> !consumer.processed().isEmpty());
+      assertEquals(List.of("after"), consumer.processed());
+    }
+    // Otherwise, it could be the headline as a group that has lost its members.
+    kafka.admin().planDeleteGroup("courier").chain(plan -> plan.apply()).await().atMost(LIMIT);
   }
 
   /** The last one, because the group has ten seconds to come back. */

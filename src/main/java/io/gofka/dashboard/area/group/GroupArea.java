@@ -10,6 +10,7 @@ import io.gofka.dashboard.feed.ViewType;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.streams.topology.InternalTopics;
+import io.gofka.tools.lag.LagAdmin;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,6 +19,9 @@ public final class GroupArea implements Area {
   private static final int MAX_PAGES = 1_000_000;
 
   private final DashboardContext context;
+
+  /** Made for the first view of a group, so that a node starts without its classes. */
+  private LagCauses causes;
 
   public GroupArea(DashboardContext context) {
     this.context = context;
@@ -42,6 +46,7 @@ public final class GroupArea implements Area {
                 new GroupView(
                     context.cluster(),
                     context.lags(),
+                    causes(),
                     query.requiredText("group"),
                     PartitionOrder.of(query),
                     query.caller())),
@@ -52,6 +57,21 @@ public final class GroupArea implements Area {
             query -> new KafkaStreamsView(context, query.requiredText("group"), query.caller())),
         streams("streams", false),
         streams("streams.problems", true).withRecords());
+  }
+
+  private LagCauses causes() {
+    if (causes == null) {
+      ClientAnswers client = new ClientAnswers(context.client());
+      causes =
+          new LagCauses(
+              context.cluster(),
+              (caller, from) ->
+                  client.ask(
+                      caller,
+                      "The next records can’t be read.",
+                      gofka -> new LagAdmin(gofka).nextRecords(from)));
+    }
+    return causes;
   }
 
   private ViewType streams(String name, boolean withProblems) {
@@ -76,6 +96,7 @@ public final class GroupArea implements Area {
     return Stream.of(
             List.of(new RecordTimesCall(context).call()),
             new GroupMoves(context).calls(),
+            new SkipCalls(new ClientAnswers(context.client())).calls(),
             new GroupCommands(new ClientAnswers(context.client())).calls())
         .flatMap(List::stream)
         .toList();

@@ -27,9 +27,10 @@ import java.util.stream.IntStream;
  * behind, exact, records, reads, topics: [name], partitions, found, page, pages, order: [key],
  * rows: {key: {topic, partition, member, offset, end, records, behind, exact}}, who: {memberId:
  * {name, client, host, partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs,
- * streams}}. {@code streams} says that a {@link StreamsView} may have more. {@code runs} says that
- * a node runs the members for the dashboard, where they can be changed. Without {@code group} there
- * is none of this name. A partition of which nothing was committed has no offset.
+ * streams, why}}. {@code why} is from {@link LagCauses}. {@code streams} says that a {@link
+ * StreamsView} may have more. {@code runs} says that a node runs the members for the dashboard,
+ * where they can be changed. Without {@code group} there is none of this name. A partition of which
+ * nothing was committed has no offset.
  */
 final class GroupView implements View {
   private static final int PAGE_ROWS = 60;
@@ -37,15 +38,23 @@ final class GroupView implements View {
   private final Cluster cluster;
   private final Caller caller;
   private final GroupLags lags;
+  private final LagCauses causes;
   private final String name;
   private final PartitionOrder wanted;
   private final AutoCloseable interest;
   private final FirstReports reports;
 
-  GroupView(Cluster cluster, GroupLags lags, String name, PartitionOrder wanted, Caller caller) {
+  GroupView(
+      Cluster cluster,
+      GroupLags lags,
+      LagCauses causes,
+      String name,
+      PartitionOrder wanted,
+      Caller caller) {
     this.caller = caller;
     this.cluster = cluster;
     this.lags = lags;
+    this.causes = causes;
     this.name = name;
     this.wanted = wanted;
     this.reports = new FirstReports(cluster.nowMs());
@@ -91,6 +100,9 @@ final class GroupView implements View {
         .trouble()
         .filter(trouble -> trouble.sinceMs() > 0)
         .ifPresent(lost -> figures.put("lostAt", lost.sinceMs()));
+    causes
+        .onShown(group, report, members, caller)
+        .ifPresent(cause -> figures.put("why", cause.json()));
     return figures
         .put("known", true)
         .put("group", name)

@@ -12,6 +12,7 @@ import io.gofka.dashboard.feed.Query;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
@@ -25,6 +26,8 @@ class GroupViewsTest {
 
   private final GroupWorld world = new GroupWorld().topic("orders", 3);
   private final GroupLags lags = new GroupLags(world.cluster);
+  private final LagCauses causes =
+      new LagCauses(world.cluster, (caller, from) -> Future.succeededFuture(Map.of()));
 
   private JsonObject list(String query) {
     return new GroupsView(world.cluster, lags, GroupOrder.of(Query.parse(query)), Caller.ANYBODY)
@@ -58,7 +61,7 @@ class GroupViewsTest {
     world.commit("billing", "orders", 0, 50).commit("billing", "orders", 1, 10);
     world.members("billing", 2, "billing-1", "billing-2");
     world.pass(9_000);
-    GroupView view = new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY);
+    GroupView view = new GroupView(world.cluster, lags, causes, "billing", ALL, Caller.ANYBODY);
     assertTrue(world.cluster.interests.get("groups").getJsonObject("names").getBoolean("billing"));
     JsonObject shown = view.show();
     assertEquals(
@@ -73,7 +76,7 @@ class GroupViewsTest {
 
   private JsonObject group(String query) {
     PartitionOrder order = PartitionOrder.of(Query.parse(query));
-    return new GroupView(world.cluster, lags, "billing", order, Caller.ANYBODY).show();
+    return new GroupView(world.cluster, lags, causes, "billing", order, Caller.ANYBODY).show();
   }
 
   @Test
@@ -133,8 +136,9 @@ class GroupViewsTest {
             InetAddress.getLoopbackAddress(),
             new Permissions(allButOne, Map::of, Set.of()));
 
-    String all = new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY).show().encode();
-    String few = new GroupView(world.cluster, lags, "billing", ALL, ann).show().encode();
+    String all =
+        new GroupView(world.cluster, lags, causes, "billing", ALL, Caller.ANYBODY).show().encode();
+    String few = new GroupView(world.cluster, lags, causes, "billing", ALL, ann).show().encode();
 
     assertTrue(all.contains("secret[0]") && all.contains("secret[1]"), all);
     assertTrue(few.contains("orders") && !few.contains("secret"), few);
@@ -146,9 +150,11 @@ class GroupViewsTest {
     world.section(
         "clients", new JsonObject().put("groups", new JsonObject().put("audit", new JsonObject())));
     assertTrue(
-        new GroupView(world.cluster, lags, "audit", ALL, Caller.ANYBODY).show().getBoolean("runs"));
+        new GroupView(world.cluster, lags, causes, "audit", ALL, Caller.ANYBODY)
+            .show()
+            .getBoolean("runs"));
     assertFalse(
-        new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY)
+        new GroupView(world.cluster, lags, causes, "billing", ALL, Caller.ANYBODY)
             .show()
             .getBoolean("runs"));
   }
@@ -156,10 +162,14 @@ class GroupViewsTest {
   @Test
   void aGroupIsOnlyMissingWhenTheBrokersHaveReported() {
     assertTrue(
-        new GroupView(world.cluster, lags, "none", ALL, Caller.ANYBODY).show().getBoolean("known"));
+        new GroupView(world.cluster, lags, causes, "none", ALL, Caller.ANYBODY)
+            .show()
+            .getBoolean("known"));
     world.cluster.nodes.clear();
     world.silent();
     assertFalse(
-        new GroupView(world.cluster, lags, "none", ALL, Caller.ANYBODY).show().getBoolean("known"));
+        new GroupView(world.cluster, lags, causes, "none", ALL, Caller.ANYBODY)
+            .show()
+            .getBoolean("known"));
   }
 }

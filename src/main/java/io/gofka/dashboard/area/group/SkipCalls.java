@@ -1,0 +1,93 @@
+package io.gofka.dashboard.area.group;
+
+import io.gofka.client.admin.PlannedReset;
+import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.call.Access;
+import io.gofka.dashboard.call.Arguments;
+import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.security.Operation;
+import io.gofka.tools.lag.LagAdmin;
+import io.gofka.tools.lag.SkipTarget;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+
+/** Lets a group skip a record. */
+final class SkipCalls {
+  private final ClientAnswers client;
+
+  SkipCalls(ClientAnswers client) {
+    this.client = client;
+  }
+
+  List<Call> calls() {
+    List<Field> fields =
+        List.of(
+            GroupCommands.GROUP,
+            Field.required("topic", Field.Type.TEXT, "The record's topic."),
+            Field.required("partition", Field.Type.WHOLE, "The record's partition."),
+            Field.required("offset", Field.Type.WHOLE, "The record's offset."),
+            Field.optional(
+                "from", Field.Type.WHOLE, "Also skips the earlier records from this offset on."));
+    return List.of(
+        new Call(
+            "group.skip.plan",
+            "GET",
+            "/groups/{group}/skip",
+            Access.FIGURES,
+            Permission.onGroup(Operation.DESCRIBE).and(Permission.onTopic(Operation.READ)),
+            "Tells whether a group can skip a record. Changes nothing.",
+            fields,
+            this::preview),
+        new Call(
+            "group.skip",
+            "POST",
+            "/groups/{group}/skip",
+            Access.COMMAND,
+            Permission.onGroup(Operation.READ).and(Permission.onTopic(Operation.READ)),
+            "Lets a group without members skip a record. Refuses if the group is past the record, or would skip other records too.",
+            fields,
+            this::skip));
+  }
+
+  private Future<JsonObject> preview(Arguments wanted) {
+    return plan(wanted, "The record can’t be skipped.", plan -> Uni.createFrom().voidItem());
+  }
+
+  private Future<JsonObject> skip(Arguments wanted) {
+    return plan(wanted, "The record was not skipped.", PlannedReset::apply);
+  }
+
+  private Future<JsonObject> plan(
+      Arguments wanted, String undone, Function<PlannedReset, Uni<?>> action) {
+    SkipTarget target = target(wanted, undone);
+    return client
+        .ask(
+            wanted.caller(),
+            undone,
+            gofka -> new LagAdmin(gofka).planSkip(wanted.text("group"), target).call(action))
+        .map(plan -> JsonObject.of("plan", plan + "."));
+  }
+
+  private static SkipTarget target(Arguments wanted, String undone) {
+    long partition = wanted.whole("partition");
+    long offset = wanted.whole("offset");
+    if (partition < 0 || partition > Integer.MAX_VALUE) {
+      throw new Refused(undone + " There is no partition " + partition + ".");
+    }
+    try {
+      return new SkipTarget(
+          new TopicPartition(wanted.text("topic"), (int) partition),
+          wanted.optionalWhole("from").orElse(offset),
+          offset);
+    } catch (IllegalArgumentException wrong) {
+      throw new Refused(undone + " " + wrong.getMessage() + ".");
+    }
+  }
+}

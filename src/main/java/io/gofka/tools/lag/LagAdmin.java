@@ -1,0 +1,109 @@
+package io.gofka.tools.lag;
+
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.GroupDetails;
+import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.admin.PlannedReset;
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.TopicPartition;
+import io.gofka.tools.lag.GroupSample.Offsets;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Asks a cluster for what a {@link LagWatch} needs, and skips records. Any thread may call it. */
+public final class LagAdmin {
+  private final AdminParts parts;
+  private final ClientLoop loop;
+
+  public LagAdmin(Gofka client) {
+    this.parts = ClientAdmin.of(client).parts();
+    this.loop = parts.calls().cluster().loop();
+  }
+
+  /** Reads no records. Refuses a share group. */
+  public Uni<Partial<GroupSample>> sample(String group) {
+    return loop.uni(
+        () ->
+            Partial.of(
+                skipped ->
+                    parts
+                        .groups()
+                        .group(group)
+                        .map(LagAdmin::requireCommittedOffsets)
+                        .compose(details -> sample(details, skipped))));
+  }
+
+  /** Fetches a batch or more of each partition. */
+  public Uni<Map<TopicPartition, NextRecord>> nextRecords(Map<TopicPartition, Long> from) {
+    return loop.uni(() -> new NextRecords(parts.calls()).find(from));
+  }
+
+  /** Fails with {@link GofkaException.Refused} if the reset would skip anything but the target. */
+  public Uni<PlannedReset> planSkip(String group, SkipTarget target) {
+    return loop.uni(() -> new RecordSkips(parts, group, target).plan());
+  }
+
+  static GroupDetails requireCommittedOffsets(GroupDetails group) {
+    if (group.type() == GroupDetails.Type.SHARE) {
+      throw new GofkaException.Refused(
+          "group "
+              + group.name()
+              + " is a share group: it commits no offsets, and gives up a failing record at its delivery limit",
+          null);
+    }
+    return group;
+  }
+
+  private Future<GroupSample> sample(GroupDetails group, Consumer<Fault> skipped) {
+    Map<TopicPartition, String> owners = new HashMap<>();
+    for (GroupDetails.Member member : group.members()) {
+      member
+          .assignment()
+          .partitions()
+          .forEach(
+              it ->
+                  owners.put(
+                      new TopicPartition(it.topic(), it.partition()),
+                      member.instanceId().orElse(member.id())));
+    }
+    return parts
+        .lags()
+        .committed(group.name())
+        .compose(
+            found -> {
+              Map<TopicPartition, Long> committed = new HashMap<>();
+              owners.keySet().forEach(it -> committed.put(it, GroupSample.NOT_COMMITTED));
+              found.forEach(
+                  (it, offset) ->
+                      committed.put(new TopicPartition(it.topic(), it.partition()), offset));
+              return parts
+                  .calls()
+                  .ranges(committed.keySet(), false, skipped)
+                  .map(
+                      logs -> {
+                        Map<TopicPartition, Offsets> measured = new HashMap<>();
+                        logs.ends()
+                            .forEach(
+                                (it, end) ->
+                                    measured.put(
+                                        it,
+                                        new Offsets(
+                                            committed.get(it),
+                                            logs.starts().get(it),
+                                            end,
+                                            owners.getOrDefault(it, ""))));
+                        return new GroupSample(
+                            !group.members().isEmpty(),
+                            measured,
+                            committed.size() - measured.size());
+                      });
+            });
+  }
+}

@@ -30,8 +30,8 @@ export function open(main, { query: asked }) {
     query = next;
     failure = '';
     stop();
-    steady.release();
-    stop = watch('topics', query, now => { state = now; draw(); }, refused => { failure = refused.message; draw(); });
+    let first = true;
+    stop = watch('topics', { ...query, fold: '1' }, now => { if (first) steady.release(); first = false; state = now; draw(); }, refused => { failure = refused.message; draw(); });
   }
 
   const address = change => withQuery('/topics', { ...query, page: '', ...change });
@@ -65,7 +65,7 @@ export function open(main, { query: asked }) {
   }
 
   const list = () => html`<div class="scroll"><table class="glist"><thead><tr>${columns.map(column)}</tr></thead>
-    <tbody @click=${openRow}>${repeat(steady.arrange(state.order.map(name => ({ name, ...state.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, row)}</tbody></table></div>`;
+    <tbody @click=${openRow}>${repeat(steady.arrange(state.order.map(name => ({ name, ...state.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, one => (one.application ? application(one) : row(one)))}</tbody></table></div>`;
 
   function column([key, name, kind]) {
     if (!key) return html`<th class=${kind}>${name}</th>`;
@@ -73,11 +73,25 @@ export function open(main, { query: asked }) {
     return html`<th class=${kind} aria-sort=${sort === key ? 'ascending' : sort === `-${key}` ? 'descending' : nothing}><a href=${address({ sort: sort === key ? `-${key}` : key })}>${name}</a></th>`;
   }
 
-  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
+  const row = topic => html`<tr data-t=${topic.name} class=${topic.below ? 'inner below' : topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.below ? `…${topic.name.slice(topic.below.length)}` : topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
     <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
     <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || inBucket(topic) ? size(bytes) : 'empty'))}${inBucket(topic) ? html`<div class="small quiet">bucket: ${inBucket(topic)}</div>` : nothing}</td>
     <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
     <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+
+  /** Stands for the internal topics of an application of Streams, and shows or hides them. */
+  function application(app) {
+    const name = app.application, shown = query.app === name;
+    const toggle = () => {
+      const change = { app: shown ? '' : name };
+      keep(change);
+      begin({ ...query, ...change });
+    };
+    return html`<tr><td class="clip"><a href=${`/groups/${encodeURIComponent(name)}`} title=${name}>${name}</a> <span class="quiet small wide">application</span></td>
+      <td><button class="btn tiny" type="button" aria-expanded=${shown} title=${`Internal topics of ${name}`} @click=${toggle}>${shown ? 'Hide' : 'Show'} ${plural(app.topics, 'topic')}</button></td>
+      <td class="num wide">${count(app.partitions)}</td><td class="wide"></td><td class="num">${sum(app, app.records, count)}</td><td class="num wide">${sum(app, app.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
+      <td class="num t wide">${sum(app, app.rate, count)}</td><td class="wider widest"></td><td class="wider"></td><td class="wider"></td></tr>`;
+  }
 
   /** Empty if the bucket is known to have nothing. */
   const inBucket = ({ tiered }) => (!tiered || tiered.bucketBytes === 0 ? '' : tiered.bucketBytes ? size(tiered.bucketBytes) : '?');

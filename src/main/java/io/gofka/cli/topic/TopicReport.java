@@ -7,6 +7,7 @@ import io.gofka.client.TopicDescription.Partition;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.PartitionHealth;
+import io.gofka.tools.streams.ApplicationTopics;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -16,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Shows topics and their partitions. */
 final class TopicReport {
   private static final String UNKNOWN = "?";
+  private static final String HEALTHY = "ok";
 
   /** Users who may not describe the cluster never get a size. */
   private static final String NO_SIZE = "-";
@@ -60,26 +63,40 @@ final class TopicReport {
    * @param records of each partition for which that is known
    * @param unreached the partitions that couldn't be asked
    * @param moving the replicas that reassignments are adding
+   * @param applications whose healthy internal topics are only counted
    */
   static void printList(
       List<TopicDescription> topics,
       Map<TopicPartition, Long> records,
       Set<TopicPartition> unreached,
       Map<TopicPartition, List<Integer>> moving,
+      ApplicationTopics applications,
       PrintWriter out) {
     TextTable table =
         new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "RECORDS", "SIZE", "STATE")
             .numbers("PARTITIONS", "REPLICAS", "RECORDS", "SIZE");
+    Map<String, Integer> folded = new TreeMap<>();
     for (TopicDescription topic : topics) {
+      String state = state(topic, unreached, moving);
+      Optional<String> application = applications.applicationOf(topic.name());
+      if (application.isPresent() && state.equals(HEALTHY)) {
+        folded.merge(application.get(), 1, Integer::sum);
+        continue;
+      }
       table.add(
           topic.name(),
           Counts.text(topic.partitions().size()),
           replicas(topic),
           number(totalRecords(topic, records)),
           size(totalBytes(topic), totalRecords(topic, records)),
-          state(topic, unreached, moving));
+          state);
     }
     table.print(out);
+    folded.forEach(
+        (application, count) ->
+            out.println(
+                "+ %s of the application %s (see --internal)"
+                    .formatted(Counts.of(count, "internal topic"), application)));
   }
 
   static void print(Detailed detailed, PrintWriter out) {
@@ -136,7 +153,7 @@ final class TopicReport {
       return Counts.of(silent, "partition") + " without an answer";
     }
     long behind = count(topic, moving, PartitionHealth.BEHIND);
-    return behind > 0 ? Counts.of(behind, "partition") + " with replicas out of sync" : "ok";
+    return behind > 0 ? Counts.of(behind, "partition") + " with replicas out of sync" : HEALTHY;
   }
 
   /** How many partitions of a topic have this health. */

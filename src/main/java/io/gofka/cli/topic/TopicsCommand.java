@@ -4,9 +4,11 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.ProgramFile;
+import io.gofka.cli.StandardStreams;
 import io.gofka.cli.copy.CopyTopic;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.client.GroupDetails;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.Partial;
 import io.gofka.client.connection.Fault;
@@ -15,6 +17,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.PartitionHealth;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.streams.ApplicationTopics;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -51,7 +54,7 @@ import picocli.CommandLine.Spec;
 public final class TopicsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List and describe topics; create and delete them.";
 
-  private static final Duration MOVES_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration EXTRAS_TIMEOUT = Duration.ofSeconds(2);
   private static final OffsetRanges NO_RANGES = new OffsetRanges(Map.of(), Map.of());
 
   /** Topics with the offsets of their partitions. */
@@ -102,11 +105,23 @@ public final class TopicsCommand implements Callable<Integer> {
   private static final class ListOptions {
     @Option(
         names = "--internal",
-        description = "Also list internal topics, such as __consumer_offsets.")
+        description =
+            "Also list internal topics, such as __consumer_offsets. On a terminal, this also unfolds the internal topics of Streams applications.")
     private boolean internal;
 
     @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean onlyNames;
+
+    /** Scripts get every topic, and so does a user whose groups can't be listed in time. */
+    private ApplicationTopics applications(Gofka kafka, List<TopicDescription> topics) {
+      Set<String> names = topics.stream().map(TopicDescription::name).collect(Collectors.toSet());
+      boolean folds =
+          !internal
+              && StandardStreams.isShown()
+              && names.stream().anyMatch(ApplicationTopics::looksInternal);
+      Set<String> groups = folds ? groupNames(kafka) : Set.of();
+      return new ApplicationTopics(groups::contains, names::contains);
+    }
 
     int run(ClientConnection connection) {
       return connection.use(
@@ -129,11 +144,26 @@ public final class TopicsCommand implements Callable<Integer> {
                     connection,
                     (all, out) ->
                         TopicReport.printList(
-                            all, records, ranges.unknownPartitions(), moving(kafka, all), out),
+                            all,
+                            records,
+                            ranges.unknownPartitions(),
+                            moving(kafka, all),
+                            applications(kafka, all),
+                            out),
                     "There are no topics yet. Create one: "
                         + ProgramFile.command()
                         + " topics create NAME");
           });
+    }
+  }
+
+  private static Set<String> groupNames(Gofka kafka) {
+    try {
+      return Tools.of(kafka).groups().list().await().atMost(EXTRAS_TIMEOUT).value().stream()
+          .map(GroupDetails::name)
+          .collect(Collectors.toSet());
+    } catch (GofkaException | TimeoutException untold) {
+      return Set.of();
     }
   }
 
@@ -181,7 +211,7 @@ public final class TopicsCommand implements Callable<Integer> {
       return Map.of();
     }
     try {
-      return Tools.of(kafka).partitions().addingReplicas().await().atMost(MOVES_TIMEOUT);
+      return Tools.of(kafka).partitions().addingReplicas().await().atMost(EXTRAS_TIMEOUT);
     } catch (GofkaException | TimeoutException untold) {
       return Map.of();
     }

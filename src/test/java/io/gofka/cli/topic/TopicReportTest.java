@@ -1,10 +1,12 @@
 package io.gofka.cli.topic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.streams.ApplicationTopics;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,6 +32,9 @@ class TopicReportTest {
           false,
           List.of(partition(0, OptionalInt.empty(), List.of(), OptionalLong.empty())));
 
+  private static final ApplicationTopics APPLICATIONS =
+      new ApplicationTopics("words"::equals, any -> true);
+
   private final StringWriter out = new StringWriter();
 
   private static Partition partition(
@@ -42,7 +47,7 @@ class TopicReportTest {
     var records =
         Map.of(new TopicPartition("orders", 0), 12_480L, new TopicPartition("orders", 1), 5L);
     TopicReport.printList(
-        List.of(BROKEN, ORDERS), records, Set.of(), Map.of(), new PrintWriter(out));
+        List.of(BROKEN, ORDERS), records, Set.of(), Map.of(), APPLICATIONS, new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS  RECORDS     SIZE  STATE
@@ -50,6 +55,21 @@ class TopicReportTest {
         orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync
         """,
         out.toString());
+  }
+
+  @Test
+  void healthyInternalTopicsAreOnlyCounted() {
+    var healthy =
+        new TopicDescription("words-a-changelog", false, ORDERS.partitions().subList(0, 1));
+    var broken = new TopicDescription("words-b-changelog", false, BROKEN.partitions());
+    TopicReport.printList(
+        List.of(healthy, broken), Map.of(), Set.of(), Map.of(), APPLICATIONS, new PrintWriter(out));
+    assertLinesMatch(
+        List.of(
+            "TOPIC .*",
+            "words-b-changelog .*",
+            "+ 1 internal topic of the application words (see --internal)"),
+        out.toString().lines().toList());
   }
 
   @Test

@@ -13,8 +13,16 @@ import java.util.Map;
  * @param filter part of the name, in lower case
  * @param own whether the cluster's own topics are in the list
  * @param page from 1 on
+ * @param folds whether applications of Streams stand for their internal topics
+ * @param unfolded the application whose topics are shown all the same
  */
-record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int page) {
+record TopicOrder(
+    String filter,
+    boolean own,
+    Comparator<TopicRow> order,
+    int page,
+    boolean folds,
+    String unfolded) {
   static final int PAGE_ROWS = 50;
 
   private static final Comparator<TopicRow> BY_NAME =
@@ -54,7 +62,9 @@ record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int pa
         query.text("q").orElse("").toLowerCase(Locale.ROOT),
         query.text("own").isPresent(),
         (reversed ? order.reversed() : order).thenComparing(BY_NAME),
-        (int) query.number("page", 1, 1, 1_000_000));
+        (int) query.number("page", 1, 1, 1_000_000),
+        query.text("fold").isPresent(),
+        query.text("app").orElse(""));
   }
 
   /** All topics that match. */
@@ -67,7 +77,7 @@ record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int pa
   }
 
   /** Of those that match, the ones on this page; on the last one when there are not so many. */
-  List<TopicRow> onPage(List<TopicRow> matching) {
+  List<ListEntry> onPage(List<ListEntry> matching) {
     int from = (Math.min(page, pages(matching.size())) - 1) * PAGE_ROWS;
     return matching.subList(from, Math.min(from + PAGE_ROWS, matching.size()));
   }

@@ -12,6 +12,7 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.tools.streams.ApplicationTopics;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -45,13 +46,22 @@ final class TopicsView implements View {
   @Override
   public JsonObject show() {
     List<TopicRow> all = index.rows().stream().filter(row -> caller.seesTopic(row.name())).toList();
-    List<TopicRow> matching = order.matching(all);
+    List<ListEntry> matching =
+        ListEntry.of(order.matching(all), this::foldedInto, order.unfolded());
     LeaderReports reports = new LeaderReports(cluster);
     JsonArray names = new JsonArray();
     JsonObject rows = new JsonObject();
-    for (TopicRow row : order.onPage(matching)) {
-      names.add(row.name());
-      rows.put(row.name(), row.withoutUnknown(row(row, reports)));
+    for (ListEntry entry : order.onPage(matching)) {
+      if (entry instanceof ListEntry.Application application) {
+        names.add(application.key());
+        rows.put(application.key(), application.shown());
+      } else if (entry instanceof ListEntry.Topic topic) {
+        TopicRow row = topic.row();
+        JsonObject shown = row.withoutUnknown(row(row, reports));
+        topic.application().ifPresent(name -> shown.put("below", name));
+        names.add(row.name());
+        rows.put(row.name(), shown);
+      }
     }
     int pages = TopicOrder.pages(matching.size());
     return sums(all)
@@ -60,6 +70,21 @@ final class TopicsView implements View {
         .put("pages", pages)
         .put("order", names)
         .put("rows", rows);
+  }
+
+  /** A search folds nothing. A topic whose line may have a warning keeps that line. */
+  private Optional<String> foldedInto(TopicRow row) {
+    if (!order.folds()
+        || !order.filter().isEmpty()
+        || row.health().weight() > 0
+        || row.mirrored().isPresent()) {
+      return Optional.empty();
+    }
+    return new ApplicationTopics(
+            group -> index.readers().hasGroup(group) && caller.seesGroup(group),
+            topic -> cluster.image().topic(topic).isPresent())
+        .applicationOf(row.name())
+        .filter(any -> TieredTopics.of(cluster, row.topic()).isEmpty());
   }
 
   private JsonObject sums(List<TopicRow> all) {

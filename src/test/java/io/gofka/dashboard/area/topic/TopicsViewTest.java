@@ -70,6 +70,35 @@ class TopicsViewTest {
   }
 
   @Test
+  void healthyInternalTopicsAreFoldedIntoTheirApplication() {
+    topic("a", 1);
+    topic("words-a-changelog", 2);
+    topic("words-b-changelog", new PartitionImage(List.of(1, 2), List.of(1), 1, 0, 0), 1);
+    topic("words-c-repartition", 3);
+    cluster.node(
+        "gofka-2",
+        2,
+        Set.of(Role.BROKER),
+        JsonObject.of(
+            "groups", JsonObject.of("words", JsonObject.of("positions", JsonObject.of()))));
+
+    assertEquals(List.of("a", "application:words", "words-b-changelog"), order(shown("fold=1")));
+    assertEquals(
+        500,
+        shown("fold=1").getJsonObject("rows").getJsonObject("application:words").getLong("size"));
+    assertEquals(
+        List.of(
+            "a",
+            "application:words",
+            "words-a-changelog",
+            "words-c-repartition",
+            "words-b-changelog"),
+        order(shown("fold=1&app=words")));
+    assertEquals(List.of("words-c-repartition"), order(shown("fold=1&q=repart")));
+    assertEquals(4, order(shown("")).size());
+  }
+
+  @Test
   void listIsSortedByNameOrByWhatIsAskedFor() {
     topic("orders", 200, 200);
     topic("clicks", 900);

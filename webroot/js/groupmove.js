@@ -1,7 +1,7 @@
 // Moving a group: what it would read again or skip, and the panel with the most frequent places.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
-import { count, plural, short, span } from './format.js';
+import { count, recordsIn, short, span } from './format.js';
 import { brief } from './lag.js';
 import { note, sentences, toast } from './parts.js';
 import { rights } from './rights.js';
@@ -14,9 +14,9 @@ const BACK_MS = 600_000;
 export function effect(group, plan) {
   const { again, skipped, reads, arrive = 0 } = plan;
   if (!again && !skipped) return [`${group} would stay where it is.`, ''];
-  if (again && skipped) return [`${group} would read ${plural(again, 'record')} again and skip ${short(skipped)}.`, ''];
-  if (skipped) return [`${group} would skip ${plural(skipped, 'record')}.`, 'It would never read them, unless you move it back.'];
-  return [`${group} would read ${plural(again, 'record')} again.`, reads ? `At ${count(reads)} a second that takes ${span(again / reads)}.` : arrive ? `At ${count(arrive)} a second, as many as arrive, that takes ${span(again / arrive)}.` : ''];
+  if (again && skipped) return [`${group} would read ${recordsIn(again)} again and skip up to ${short(skipped)}.`, ''];
+  if (skipped) return [`${group} would skip ${recordsIn(skipped)}.`, 'It would never read them, unless you move it back.'];
+  return [`${group} would read ${recordsIn(again)} again.`, reads ? `At ${count(reads)} a second that takes ${span(again / reads)}.` : arrive ? `At ${count(arrive)} a second, as many as arrive, that takes ${span(again / arrive)}.` : ''];
 }
 
 /** Why a group with members can't be moved, and what to do. */

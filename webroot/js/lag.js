@@ -37,19 +37,21 @@ export function spark(line) {
 /** A name for headings and buttons: of a very long one, the begin and the end. */
 export const brief = name => ([...name].length > 64 ? `${[...name].slice(0, 40).join('')}…${[...name].slice(-20).join('')}` : name);
 
+const waiting = ({ records }) => `${records > 1 ? 'Up to ' : ''}${plural(records, 'record waits', 'records wait')}`;
+
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
   const name = brief(group.group);
-  if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${plural(group.records, 'record waits', 'records wait')}. Start a consumer, or delete the group.`];
+  if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${waiting(group)}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
     return [`${name} ${group.state === 'NotReady' ? 'is not ready' : 'does not read all that it subscribes to'}.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
   }
   if (group.state === 'NotReady') return [`${name} is not ready.`, 'Its tasks are assigned when all topics of its topology exist.'];
   const behind = `${name} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;
-  const reads = group.reads ? `It reads ${plural(group.reads, 'record')} a second` : '';
+  const reads = group.reads ? `It advances by ${plural(group.reads, 'offset')} a second` : '';
   switch (group.words) {
-    case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${plural(group.records, 'record')} ${group.records === 1 ? 'waits' : 'wait'} for its next member.`]
+    case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${waiting(group)} for its next member.`]
       : [`${name} has no members.`, 'It has read everything so far.'];
     case 'rebalancing': return [`${name} shares its partitions anew.`, 'Its members go on reading when that is done.'];
     case 'falling behind': return [`${behind} and losing ground.`, reads && `${reads}.`];

@@ -154,7 +154,7 @@ export class RecordPanel {
 
   #readers(record, readers) {
     const all = Object.entries(readers ?? {}).sort(([a], [b]) => a.localeCompare(b));
-    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${plural(record.offset - offset, 'record')} before it`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
+    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${plural(record.offset - offset, 'offset')} before it`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
   }
 
   static failure = refused => html`<div class="pad">${note('bad', ...sentences(refused))}</div>`;

@@ -31,7 +31,7 @@ export const flowButton = name => (gap('flow') ? nothing : html`<a class="btn" h
 export const whyMissing = () => (gap('internals') ? 'It was deleted, or never created, or your login may not describe it.' : 'It was deleted, or never created.');
 
 /** How far a mirrored topic is behind its source: 1.2 M records, 48 s behind. Empty when that isn't known. */
-export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' : records < 10_000 ? plural(records, 'record') : `${short(records)}${NB}records`, seconds === undefined ? '' : ago(seconds)].filter(Boolean).join(', ').replace(/.$/, '$& behind');
+export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' : records < 10_000 ? plural(records, 'offset') : `${short(records)}${NB}offsets`, seconds === undefined ? '' : ago(seconds)].filter(Boolean).join(', ').replace(/.$/, '$& behind');
 
 /** The state of a mirrored topic, without the reason of a stop. */
 export const mirrorState = ({ level, state }) => (level === 'bad' ? 'stopped' : state);

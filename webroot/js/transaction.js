@@ -23,7 +23,7 @@ export function sentence(view, now) {
   if (!worst.hanging) return ['No transaction is open for long.', view.open === 1 ? `One is open, for ${age}.` : `${count(view.open)} are open, none for more than ${age}.`];
   const { parts, groups } = view.details[view.order[0]];
   const topics = [...new Set(parts.map(part => part.topic))];
-  const held = parts.length ? `It holds back ${plural(worst.held, 'record')} of ${topics.length === 1 ? topics[0] : plural(topics.length, 'topic')}. ${waiting(groups)}` : 'It holds nothing back.';
+  const held = parts.length ? `It holds back ${plural(worst.held, 'offset')} of ${topics.length === 1 ? topics[0] : plural(topics.length, 'topic')}. ${waiting(groups)}` : 'It holds nothing back.';
   return [`${worst.name} has ${worst.state === 'orphaned' ? 'left' : 'kept'} a transaction open for ${age}.`, held];
 }
 

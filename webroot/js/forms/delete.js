@@ -14,7 +14,7 @@ function outlook({ name, restore }) {
   const { delayMs, uploaded, notUploaded } = restore;
   if (!uploaded) return html`No record is uploaded, so none can be restored from the bucket.<br>`;
   const lost = notUploaded < 0 ? 'All other records are lost; they can’t be counted, because a leader doesn’t answer.'
-    : notUploaded ? `${plural(notUploaded, 'record')} ${notUploaded === 1 ? 'isn’t uploaded, and is' : 'aren’t uploaded, and are'} lost.` : 'All records are uploaded.';
+    : notUploaded ? `Up to ${plural(notUploaded, 'record')} ${notUploaded === 1 ? 'isn’t uploaded, and is' : 'aren’t uploaded, and are'} lost.` : 'All records are uploaded.';
   return html`Its uploaded records can be restored for ${span(delayMs / 1000)} with <code>gofka tiered restore ${name}</code>. ${lost}<br>`;
 }
 
@@ -36,7 +36,7 @@ export function open({ topic = '' }) {
       return {
         go: name ? `Delete ${name}` : 'Delete topic',
         bad: !name ? 'No topic was deleted. Type its name first.' : typed === name ? '' : typed ? `${name} was not deleted. You typed “${typed}”.` : `${name} was not deleted. Type its name first.`,
-        text: what ? html`<b>${what.records === undefined || gap('offsets') ? 'All its records are deleted' : what.records ? `${plural(what.records, 'record')}, ${what.size === undefined ? 'of unknown size' : size(what.size)}${what.tiered ? ` on disk and ${what.tiered.bucketBytes === undefined ? 'an unknown amount' : size(what.tiered.bucketBytes)} in the bucket` : ''}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : what.tiered ? 'deleted' : 'gone for good'}` : 'It is empty'}.</b><br>${outlook(what)}<span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : gap('groups') ? 'Its readers are not known' : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
+        text: what ? html`<b>${what.records === undefined || gap('offsets') ? 'All its records are deleted' : what.records ? `Up to ${plural(what.records, 'record')}, ${what.size === undefined ? 'of unknown size' : size(what.size)}${what.tiered ? ` on disk and ${what.tiered.bucketBytes === undefined ? 'an unknown amount' : size(what.tiered.bucketBytes)} in the bucket` : ''}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : what.tiered ? 'deleted' : 'gone for good'}` : 'It is empty'}.</b><br>${outlook(what)}<span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : gap('groups') ? 'Its readers are not known' : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
           : html`<b>All its records are gone for good.</b><br><span class="quiet">Producers that still write to it get errors.</span>`,
       };
     },

@@ -8,7 +8,7 @@ import { axis, place, reachOf } from '../lag.js';
 import { css, partition, toast } from '../parts.js';
 
 const TYPING_MS = 250;
-const labels = { time: 'Hours back from now', shift: 'Records back in each partition', offset: 'Offset in each partition' };
+const labels = { time: 'Hours back from now', shift: 'Offsets back in each partition', offset: 'Offset in each partition' };
 const examples = { time: 24, shift: 100, offset: 0 };
 
 export function open({ group = '', topic = '' }) {
@@ -72,7 +72,7 @@ export function open({ group = '', topic = '' }) {
       return html`<div class="two">${field('Group', html`<input name="group" list="groups" autocomplete="off" spellcheck="false" value=${group}><datalist id="groups">${groups.map(name => html`<option value=${name}></option>`)}</datalist>`)}
         ${field('Topic', html`<select name="topic">${options([['', 'all that it reads'], ...topics], chosen)}</select>`)}</div>
         ${chosen && parts.length > 1 ? field('Partition', html`<select name="p">${options([['', 'all'], ...parts.map(String)], values.p ?? '')}</select>`) : nothing}
-        ${choice('to', 'Where to', [['start', 'Start'], ['time', 'Time'], ['shift', 'Records'], ['offset', 'Offset'], ['end', 'End']], 'time')}
+        ${choice('to', 'Where to', [['start', 'Start'], ['time', 'Time'], ['shift', 'Back'], ['offset', 'Offset'], ['end', 'End']], 'time')}
         ${labels[to] ? field(labels[to], html`<input name="n" type="number" step=${to === 'time' ? 'any' : 1} .defaultValue=${String(examples[to])}>`) : nothing}`;
     },
     say(values) {

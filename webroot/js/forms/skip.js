@@ -11,7 +11,14 @@ const TYPING_MS = 250;
 const INCOMPLETE = 'Fill in the record’s topic, partition and offset.';
 
 const input = (name, value, mode, hint = '') =>
-  html`<input name=${name} value=${value} inputmode=${mode} placeholder=${hint} autocomplete="off" spellcheck="false" />`;
+  html`<input
+    name=${name}
+    value=${value}
+    inputmode=${mode}
+    placeholder=${hint}
+    autocomplete="off"
+    spellcheck="false"
+  />`;
 
 /** Undefined while a field is missing. Offsets stay text, because they can exceed JavaScript's numbers. */
 const request = (group, { topic, p, offset, from }) =>

@@ -19,7 +19,7 @@ const withoutLeader = offline => (offline.length === 1 ? `Partition ${offline[0]
   : `Partitions ${offline.slice(0, MOST_NAMED).join(', ')}${offline.length > MOST_NAMED ? ` and ${count(offline.length - MOST_NAMED)} more` : ''} have no leader.`);
 
 /** What a first step through a whole result has left out; empty when it has everything. */
-export const leftOut = ({ offline = [], held }) => `${offline.length ? `${withoutLeader(offline)} Records there are left out. ` : ''}${held ? `${plural(held, 'record')} behind an open transaction ${held === 1 ? 'is' : 'are'} left out. ` : ''}`;
+export const leftOut = ({ offline = [], held }) => `${offline.length ? `${withoutLeader(offline)} Records there are left out. ` : ''}${held ? `Up to ${plural(held, 'record')} behind an open transaction ${held === 1 ? 'is' : 'are'} left out. ` : ''}`;
 
 const uncommitted = (name, query) => html`<a class="btn" href=${messagesAt(name, { ...query, at: '', isolation: 'read_uncommitted' })}>Show uncommitted records</a>`;
 
@@ -27,7 +27,7 @@ const holder = one => html`${one.mirrored ? `A transaction of the source` : html
   has been open for ${ago((now() - one.began) / 1000)}, from offset ${count(one.offset)} of partition ${one.partition}. `;
 
 const holders = ({ transactions = [] }) => (transactions.length ? transactions.map(holder) : gap('transactions')?.why ?? 'It began a moment ago, or has ended since. Search again to see.');
-const heldBack = ({ held }) => `An open transaction holds back ${held ? plural(held, 'record') : 'new records'}.`;
+const heldBack = ({ held }) => `An open transaction holds back ${held ? `up to ${plural(held, 'record')}` : 'new records'}.`;
 
 /** What the list leaves out or has in addition, above it. `isEmpty`: {@link whyEmpty} is shown, too. */
 export function gaps(name, query, found, isEmpty) {

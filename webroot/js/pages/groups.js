@@ -107,7 +107,7 @@ export function open(main, place) {
     <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${members()}${move.panel()}</div></div></div>`;
 
   const table = () => html`<div class="scroll"><table class="glist groups"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Behind', 'num')}
-      <th class="ax">${axis()}</th>${column('records', 'Records', 'num')}<th>Last 15 min</th></tr></thead>
+      <th class="ax">${axis()}</th>${column('records', 'Offsets', 'num')}<th>Last 15 min</th></tr></thead>
     <tbody @click=${openRow}>${repeat(steady.arrange(list.order.map(name => ({ name, ...list.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, row)}</tbody></table></div>`;
 
   const column = (key, name, kind = '') => html`<th class=${kind} aria-sort=${(query.sort ?? '') === key ? (key === 'name' ? 'ascending' : 'descending') : nothing}><a href=${address({ sort: key, page: '' })}>${name}</a></th>`;

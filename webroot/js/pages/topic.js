@@ -70,7 +70,7 @@ export function open(main, place) {
     if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${mirrorState(state.mirror)}.`);
     const rest = isEmpty() ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
-      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}.${state.rate === undefined || gap('offsets') ? '' : ' Nobody writes now.'}`;
+      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : `${state.records ? 'Up to ' : ''}${plural(state.records, 'record')}`}, kept for ${kept(state)}.${state.rate === undefined || gap('offsets') ? '' : ' Nobody writes now.'}`;
     return health(undefined, name, rest);
   }
 
@@ -115,7 +115,7 @@ export function open(main, place) {
 
   const uses = () => html`<section class="panel"><header><h2>Who uses it</h2></header><ul class="rows uses">
       ${Object.entries(state.writers).sort((a, b) => b[1] - a[1]).map(([client, rate]) => html`<li><a class="use" href=${withQuery('/flow', { topic: name })}><b class="clip" title=${client}>${client}</b> writes <span>${count(rate)} a second</span></a></li>`)}
-      ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b class="clip" title=${group}>${group}</b> reads <span title=${plural(records, 'record')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
+      ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b class="clip" title=${group}>${group}</b> reads <span title=${plural(records, 'offset')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
       ${gap('internals') ? html`<li class="pad quiet">${state.readerCount ? '' : gap('groups') ? 'Its readers are not known. ' : 'No group reads it. '}Brokers don’t tell clients who writes.</li>` : Object.keys(state.writers).length + Object.keys(state.readers).length ? nothing : html`<li class="pad quiet">Nobody now.</li>`}</ul>
     ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar">${state.mirror ? nothing : html`<button class="btn tiny" type="button" @click=${() => ask('empty')}><span class="clip">Empty ${name} …</span></button>`}<a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}><span class="clip">Delete ${name} …</span></a></div>`}</div>`}</section>`;
 
@@ -145,7 +145,7 @@ export function open(main, place) {
   }}><div class="bar"><label class="field"><span>Partitions then</span><input name="partitions" type="number" min=${state.partitions + 1} value=${state.partitions + 1}></label><button class="btn">Add them</button><button class="btn bare" type="button" @click=${() => ask()}>Leave it</button></div>
     ${refused ? note('bad', ...sentences(refused)) : html`<p class="quiet small">New records of a key can go to another partition than its older ones. Partitions can’t be taken away again.</p>`}</form>`;
 
-  const emptying = () => html`<div class="asks"><p><b>${state.records ? `Delete all ${plural(state.records, 'record')} of ${name}?` : `Delete all records of ${name}?`}</b> <span class="quiet">The topic stays; offsets go on from where they are. This can’t be undone.</span></p>
+  const emptying = () => html`<div class="asks"><p><b>${state.records ? `Delete all records of ${name}, up to ${count(state.records)}?` : `Delete all records of ${name}?`}</b> <span class="quiet">The topic stays; offsets go on from where they are. This can’t be undone.</span></p>
     ${refused ? note('bad', ...sentences(refused)) : nothing}<div class="bar"><button class="btn tiny" type="button" @click=${() => command('topic.empty', { topic: name }, `${name} is empty.`)}>Delete all records</button><button class="btn bare tiny" type="button" @click=${() => ask()}>Keep them</button></div></div>`;
 
   begin(place);

@@ -18,7 +18,7 @@ const TYPING_MS = 250;
 
 /** Key by which the node sorts, name, and when the column is left out. */
 const columns = [
-  ['name', 'Topic', ''], ['state', 'State', ''], ['partitions', 'Partitions', 'num wide'], ['replicas', 'Replicas', 'num wide'], ['records', 'Records', 'num'], ['size', 'Size', 'num wide'],
+  ['name', 'Topic', ''], ['state', 'State', ''], ['partitions', 'Partitions', 'num wide'], ['replicas', 'Replicas', 'num wide'], ['records', 'Offsets', 'num'], ['size', 'Size', 'num wide'],
   ['rate', 'Records a second', 'num wide'], ['skew', 'Size of each partition', 'wider widest'], [undefined, 'Kept for', 'wider'], [undefined, 'Read by', 'wider'],
 ];
 

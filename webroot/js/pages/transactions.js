@@ -55,7 +55,7 @@ export function open(main, place) {
     ${view.open > view.order.length ? html`<p class="pad quiet small">and ${count(view.open - view.order.length)} younger ones</p>` : nothing}`;
 
   const row = (one, key) => html`<tr aria-selected=${one.key === key}><td class="name" title=${one.name}><a href=${addressOfTransaction(one.key)}>${one.name}</a></td><td>${stateWord(...wordOf(one))}</td><td class="num t">${span(age(one.began))}</td>
-    <td class="ax wide">${stretch(one.hanging ? 'warn' : 'ok', Math.max(0, age(one.began)), HOUR)}</td><td class="num wider">${count(one.partitions)}</td><td class="num wider">${plural(one.held, 'record')}</td></tr>`;
+    <td class="ax wide">${stretch(one.hanging ? 'warn' : 'ok', Math.max(0, age(one.began)), HOUR)}</td><td class="num wider">${count(one.partitions)}</td><td class="num wider">${plural(one.held, 'offset')}</td></tr>`;
 
   const heldBack = (one, { parts, groups } = { parts: [], groups: {} }) => html`<section class="panel"><header><h2 class="name">${one.name}</h2><span class="quiet small">what it holds back</span></header>
     ${parts.length ? html`<div class="plags">${axis(HOUR)}${parts.map(part => html`<div class="plag">${partition(part.partition)}<a class="small" title=${`${part.topic}-${part.partition}, from offset ${count(part.first)}`} href=${withQuery(addressOf(part.topic, '/messages'), { p: part.partition })}>${part.topic}-${part.partition}</a>

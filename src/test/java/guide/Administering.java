@@ -19,7 +19,7 @@ class Administering extends Shop {
     OffsetReset reset =
         admin.planReset("billing", "orders", ago(Duration.ofHours(2))).await().indefinitely();
     System.out.println(
-        reset); // billing reads 12,480 records of orders again, from 2026-01-01T09:14Z
+        reset); // billing reads up to 12,480 records of orders again, from 2026-01-01T09:14Z
     reset.apply().await().indefinitely();
   }
 }

@@ -15,4 +15,9 @@ public final class Counts {
   public static String of(long number, String thing) {
     return text(number) + " " + thing + (number == 1 ? "" : "s");
   }
+
+  /** The records in so many offsets: transaction markers and compaction make them fewer. */
+  public static String recordsIn(long offsets) {
+    return (offsets == 0 ? "" : "up to ") + of(offsets, "record");
+  }
 }

@@ -270,7 +270,7 @@ class MirrorCommandTest {
         """
         old: nothing to copy from %s; 1 stopped: deleted; 1 promoted
 
-        TOPIC      PARTITIONS  STATE             RECORDS BEHIND  TIME BEHIND
+        TOPIC      PARTITIONS  STATE             OFFSETS BEHIND  TIME BEHIND
         customers           1  promoted                       -            -
         orders              1  stopped: deleted               -            -
 

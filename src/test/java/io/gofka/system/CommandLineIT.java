@@ -305,7 +305,7 @@ class CommandLineIT {
         shell.out("gofka groups reset " + group + " --to=-5 --dry-run --topic " + topic);
     assertTrue(
         preview.startsWith(
-            group + ": 15 records of " + topic + " are read again, 0 are skipped.\nPARTITION"),
+            group + ": 15 offsets of " + topic + " are read again, 0 are skipped.\nPARTITION"),
         preview);
     shell.out("gofka groups reset " + group + " --to=-5 --yes --partition 0 --topic " + topic);
     assertEquals(

@@ -44,7 +44,8 @@ class TieredPagesIT {
       BROWSER.see("3 records");
       BROWSER.open(page + "/topics/damaged#delete");
       BROWSER.type("Name", "damaged");
-      BROWSER.see("with gofka tiered restore damaged. 2 records aren’t uploaded, and are lost.");
+      BROWSER.see(
+          "with gofka tiered restore damaged. Up to 2 records aren’t uploaded, and are lost.");
 
       server.pause();
       BROWSER.open(page + "/topics/clicks");

@@ -174,7 +174,7 @@ class TieredRestoreIT {
     assertPrints(
         0,
         "topics delete clicks --yes",
-        "restored for 1 d with `gofka tiered restore clicks`. 9 records aren't uploaded");
+        "restored for 1 d with `gofka tiered restore clicks`. Up to 9 records aren't uploaded");
     assertPrints(0, "tiered restore", "TIME LEFT.*clicks +" + folder + " .* ago +(1 d|23 h)");
     createAndUpload();
     assertPrints(1, "tiered restore clicks", "Choose another name with --as");

@@ -225,7 +225,7 @@ class TieredStorageIT {
         node,
         0,
         "tiered restore clicks",
-        "Topic 'clicks' is restored with its settings: 2 partitions, 9 records, the latest from .*"
+        "Topic 'clicks' is restored with its settings: 2 partitions, up to 9 records, the latest from .*"
             + "Partition 1 has no upload: it is empty, and begins at offset 0\\.");
     assertPrints(node, 1, "tiered restore clicks", "exists. Choose another name with --as.");
     var topic = new TieredTopic("clicks", admin, bucket);

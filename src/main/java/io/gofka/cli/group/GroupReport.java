@@ -164,11 +164,11 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     if (records().isEmpty()) {
       return lag().records() == 0
           ? "lag unknown"
-          : "at least " + Counts.of(lag().records(), "record") + " behind";
+          : "at least " + Counts.of(lag().records(), "offset") + " behind";
     }
     if (lag().records() > 0) {
       String age = time().map(Ages::text).orElse("age unknown");
-      return Counts.of(lag().records(), "record") + " behind, " + age;
+      return Counts.of(lag().records(), "offset") + " behind, " + age;
     }
     // The lag covers only partitions with an offset, which one without an owner may never have got.
     int unowned =

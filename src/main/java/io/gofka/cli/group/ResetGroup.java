@@ -185,7 +185,7 @@ final class ResetGroup implements Callable<Integer> {
     out.println(
         plans.size() == 1
             ? Sentences.begin(plans.get(0) + ".")
-            : "%s: %s records of %s are read again, %s are skipped."
+            : "%s: %s offsets of %s are read again, %s are skipped."
                 .formatted(
                     group,
                     Counts.text(again),

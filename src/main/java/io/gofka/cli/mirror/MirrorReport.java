@@ -107,7 +107,7 @@ final class MirrorReport {
     }
     StringBuilder text = new StringBuilder(status.activity().text(status.mirror().source()));
     if (status.offsetsBehind().isPresent()) {
-      text.append(", ").append(Counts.of(status.offsetsBehind().getAsLong(), "record"));
+      text.append(", ").append(Counts.of(status.offsetsBehind().getAsLong(), "offset"));
       long ageMs = status.answerAgeMs().orElse(0);
       boolean isOld = status.activity() == Activity.PAUSED || ageMs > MAX_CURRENT_MS;
       text.append(isOld ? " behind as of " + age(ageMs) + " ago" : " behind");
@@ -120,7 +120,7 @@ final class MirrorReport {
     counts.forEach((state, count) -> text.append("; " + Counts.text(count) + " " + state.label()));
     long skipped = status.topics().stream().mapToLong(TopicStatus::skipped).sum();
     if (skipped > 0) {
-      text.append("; " + Counts.of(skipped, "record") + " skipped");
+      text.append("; " + Counts.of(skipped, "offset") + " skipped");
     }
     status
         .offsetsAgeMs()
@@ -130,8 +130,8 @@ final class MirrorReport {
 
   private static void printTopics(List<TopicStatus> topics, PrintWriter out) {
     TextTable table =
-        new TextTable("TOPIC", "PARTITIONS", "STATE", "RECORDS BEHIND", "TIME BEHIND")
-            .numbers("PARTITIONS", "RECORDS BEHIND", "TIME BEHIND");
+        new TextTable("TOPIC", "PARTITIONS", "STATE", "OFFSETS BEHIND", "TIME BEHIND")
+            .numbers("PARTITIONS", "OFFSETS BEHIND", "TIME BEHIND");
     for (TopicStatus topic : topics) {
       boolean exists = topic.partitions() > 0;
       String none = exists && topic.state().isFollowed() ? "unknown" : "-";

@@ -270,7 +270,7 @@ final class PromoteMirror implements Callable<Integer> {
       out.printf(
           "The source last answered %s ago; %s %s missing then. Later ones are lost as well.%n",
           Ages.text(Duration.ofMillis(ageMs)),
-          Counts.of(missing, "record"),
+          Counts.recordsIn(missing),
           missing == 1 ? "was" : "were");
     }
     long unknown = topics.stream().mapToLong(it -> it.partitionCount()).sum() - known.size();

@@ -135,7 +135,7 @@ final class RestoreTopic implements Callable<Integer> {
           it.topic(),
           it.settingsLost() ? "" : " with its settings",
           Counts.of(it.partitionCount(), "partition"),
-          Counts.of(it.records(), "record"),
+          Counts.recordsIn(it.records()),
           it.latestMs() < 0
               ? ""
               : ", the latest from " + latest.substring(0, latest.lastIndexOf(':')));

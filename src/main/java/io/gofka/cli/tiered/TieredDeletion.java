@@ -121,7 +121,8 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
         restore
             + (waiting == 0
                 ? "All records are uploaded"
-                : Counts.of(waiting, "record")
+                : "Up to "
+                    + Counts.of(waiting, "record")
                     + (waiting == 1
                         ? " isn't uploaded, and is lost"
                         : " aren't uploaded, and are lost")));

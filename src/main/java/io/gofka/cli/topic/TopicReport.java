@@ -51,9 +51,9 @@ final class TopicReport {
       List<Long> known = topic.partitions().stream().flatMap(it -> records(it).stream()).toList();
       long sum = known.stream().mapToLong(Long::longValue).sum();
       if (known.size() == topic.partitions().size()) {
-        return Counts.of(sum, "record");
+        return Counts.of(sum, "offset");
       }
-      return sum == 0 ? "an unknown number of records" : "at least " + Counts.of(sum, "record");
+      return sum == 0 ? "an unknown number of offsets" : "at least " + Counts.of(sum, "offset");
     }
   }
 
@@ -73,8 +73,8 @@ final class TopicReport {
       ApplicationTopics applications,
       PrintWriter out) {
     TextTable table =
-        new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "RECORDS", "SIZE", "STATE")
-            .numbers("PARTITIONS", "REPLICAS", "RECORDS", "SIZE");
+        new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "OFFSETS", "SIZE", "STATE")
+            .numbers("PARTITIONS", "REPLICAS", "OFFSETS", "SIZE");
     Map<String, Integer> folded = new TreeMap<>();
     for (TopicDescription topic : topics) {
       String state = state(topic, unreached, moving);
@@ -119,9 +119,9 @@ final class TopicReport {
                 "IN SYNC",
                 "FIRST OFFSET",
                 "END OFFSET",
-                "RECORDS",
+                "OFFSETS",
                 "SIZE")
-            .numbers("PARTITION", "LEADER", "FIRST OFFSET", "END OFFSET", "RECORDS", "SIZE");
+            .numbers("PARTITION", "LEADER", "FIRST OFFSET", "END OFFSET", "OFFSETS", "SIZE");
     for (Partition partition : topic.partitions()) {
       table.add(
           partition.number(),

@@ -85,7 +85,7 @@ record TransactionReport(OpenTransaction open, List<Reader> readers, Set<TopicPa
             + words(open)
             + ", holds back "
             + heldBack()
-                .map(count -> Counts.of(count, "record"))
+                .map(count -> Counts.recordsIn(count))
                 .orElse("an unknown number of records"));
     out.println(
         "Producer id " + open.producerId() + ", epoch " + open.producerEpoch() + ". " + outlook());

@@ -49,7 +49,7 @@ public final class RecordDeletion {
             cut ->
                 new PlannedAction(
                     calls.cluster().loop(),
-                    "deletes " + Counts.of(cut.records(), "record") + " of " + topic,
+                    "deletes " + Counts.recordsIn(cut.records()) + " of " + topic,
                     () -> delete(cut.topic(), new TreeMap<>(cut.starts()))));
   }
 

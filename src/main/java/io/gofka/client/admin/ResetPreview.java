@@ -60,11 +60,11 @@ record ResetPreview(
     if (committed.isEmpty()) {
       return group + " has no offsets in " + topic + " yet, and begins at " + beginning(time);
     }
-    String skips = "skips " + Counts.of(skipped(), "record");
+    String skips = "skips " + Counts.recordsIn(skipped());
     if (readAgain() > 0) {
       return group
           + " reads "
-          + Counts.of(readAgain(), "record")
+          + Counts.recordsIn(readAgain())
           + " of "
           + topic
           + " again"

@@ -64,7 +64,7 @@ public final class TopicDeletion {
   private static String inWords(String name, List<TopicPartition> all, OffsetRanges counted) {
     List<TopicPartition> unknown =
         all.stream().filter(each -> !counted.ends().containsKey(each)).toList();
-    String records = Counts.of(sum(counted.ends()) - sum(counted.starts()), "record");
+    String records = Counts.recordsIn(sum(counted.ends()) - sum(counted.starts()));
     if (!unknown.isEmpty()) {
       records =
           (counted.ends().isEmpty() ? "" : records + ", and ")

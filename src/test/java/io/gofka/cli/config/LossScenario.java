@@ -148,9 +148,9 @@ public abstract class LossScenario {
             "owns: {topics: [dropped]}\ntopics: {planned: {settings: {retention.ms: 6m}}}");
     var plan = gofka("apply " + file + " --delete --dry-run").out;
     assertHas("WARNING: retention.ms becomes 6 minutes, which deletes up to 3 of 4 records", plan);
-    assertHas("WARNING: deletes all records of the topic: 2 partitions with 4 records", plan);
+    assertHas("WARNING: deletes all records of the topic: 2 partitions with up to 4 records", plan);
     assertHas(
-        "Deletes 3 records of planned. It keeps the last 6 minutes.",
+        "Deletes up to 3 records of planned. It keeps the last 6 minutes.",
         gofka("records delete planned --before 6m --dry-run").out);
   }
 

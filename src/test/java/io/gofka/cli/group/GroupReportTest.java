@@ -153,7 +153,7 @@ class GroupReportTest {
     GroupReport.printListWithLag(List.of(report), new PrintWriter(out));
 
     List<String> lines = out.toString().lines().toList();
-    assertEquals("billing: stable, 1 member, 12,480 records behind, age unknown", lines.get(0));
+    assertEquals("billing: stable, 1 member, 12,480 offsets behind, age unknown", lines.get(0));
     assertEquals(2, lines.stream().filter(line -> line.matches(".*12,480 +\\? .*")).count());
     assertEquals(2, lines.stream().filter(line -> line.contains("'orders' can't be read")).count());
     JsonObject json = report.jsonDetailed();
@@ -195,7 +195,7 @@ class GroupReportTest {
     BILLING.print(new PrintWriter(out));
     assertEquals(
         """
-        billing: stable, 1 member, 12,480 records behind, 3 min
+        billing: stable, 1 member, 12,480 offsets behind, 3 min
         classic group, Stable, assignor a
 
         TOPIC   PARTITION  COMMITTED  BEHIND    AGE  MEMBER

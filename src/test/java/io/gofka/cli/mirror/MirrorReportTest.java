@@ -54,9 +54,9 @@ class MirrorReportTest {
                 .lastRound(new MirrorRound().offsetsAgeMs(2_100).groupCount(2)));
     assertEquals(
         """
-        old: copying from kafka-1:9092, 1,204,311 records behind; group offsets copied 2 s ago
+        old: copying from kafka-1:9092, 1,204,311 offsets behind; group offsets copied 2 s ago
 
-        TOPIC   PARTITIONS  STATE    RECORDS BEHIND  TIME BEHIND
+        TOPIC   PARTITIONS  STATE    OFFSETS BEHIND  TIME BEHIND
         clicks           2  copying       1,204,311         48 s
         orders           1  copying               0          0 s
         """,
@@ -79,7 +79,7 @@ class MirrorReportTest {
         """
         old: copying from kafka-1:9092, lag unknown
 
-        TOPIC   PARTITIONS  STATE    RECORDS BEHIND  TIME BEHIND
+        TOPIC   PARTITIONS  STATE    OFFSETS BEHIND  TIME BEHIND
         clicks           2  copying         unknown      unknown
         new              2  copying         unknown          7 s
         orders           1  copying         unknown      unknown
@@ -97,9 +97,9 @@ class MirrorReportTest {
     var stale = partition(0, 212, 250_000).answerAgeMs(240_000).problem("no answer");
     assertEquals(
         """
-        old: paused, not copying from kafka-1:9092, 212 records behind as of 4 min ago
+        old: paused, not copying from kafka-1:9092, 212 offsets behind as of 4 min ago
 
-        TOPIC   PARTITIONS  STATE   RECORDS BEHIND  TIME BEHIND
+        TOPIC   PARTITIONS  STATE   OFFSETS BEHIND  TIME BEHIND
         orders           1  paused             212   4 min 10 s
 
         The login is refused. The brokers keep trying. `gofka mirror set` changes the source's address and the login.
@@ -115,9 +115,9 @@ class MirrorReportTest {
     var stopped = topic("a", 1).state(State.STOPPED.code()).stopReason(StopReason.DELETED.code());
     assertEquals(
         """
-        old: copying from kafka-1:9092, 0 records behind; 1 paused; 1 unsure; 1 stopped: deleted; 1 name taken; 1,040 records skipped
+        old: copying from kafka-1:9092, 0 offsets behind; 1 paused; 1 unsure; 1 stopped: deleted; 1 name taken; 1,040 offsets skipped
 
-        TOPIC  PARTITIONS  STATE             RECORDS BEHIND  TIME BEHIND
+        TOPIC  PARTITIONS  STATE             OFFSETS BEHIND  TIME BEHIND
         a               1  stopped: deleted               -            -
         b               -  name taken                     -            -
         c               1  unsure                         0          0 s

@@ -33,7 +33,7 @@ class TieredDeletionTest {
   @Test
   void recordsAfterTheUploadsAndTheStartAreCounted() {
     assertEquals(
-        RESTORE + "35 records aren't uploaded, and are lost",
+        RESTORE + "Up to 35 records aren't uploaded, and are lost",
         outlook(leader(0, 10, 70), leader(1, 95, 20)));
     assertEquals(
         RESTORE + "All records are uploaded", outlook(leader(0, 0, 100), leader(1, 0, 100)));

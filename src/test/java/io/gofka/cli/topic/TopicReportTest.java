@@ -50,7 +50,7 @@ class TopicReportTest {
         List.of(BROKEN, ORDERS), records, Set.of(), Map.of(), APPLICATIONS, new PrintWriter(out));
     assertEquals(
         """
-        TOPIC   PARTITIONS  REPLICAS  RECORDS     SIZE  STATE
+        TOPIC   PARTITIONS  REPLICAS  OFFSETS     SIZE  STATE
         broken           1         2        ?        ?  1 partition without leader
         orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync
         """,
@@ -79,9 +79,9 @@ class TopicReportTest {
         new PrintWriter(out));
     assertEquals(
         """
-        orders: 2 partitions, 12,485 records, 4.0 MiB
+        orders: 2 partitions, 12,485 offsets, 4.0 MiB
 
-        PARTITION  LEADER  REPLICAS  IN SYNC  FIRST OFFSET  END OFFSET  RECORDS     SIZE
+        PARTITION  LEADER  REPLICAS  IN SYNC  FIRST OFFSET  END OFFSET  OFFSETS     SIZE
                 0       1  1,2       1,2               100      12,580   12,480  3.0 MiB
                 1       2  1,2       2                   0           5        5  1.0 MiB
         """,

@@ -82,7 +82,7 @@ class AdminClusterIT {
           await(one.admin().offsets("orders", latest())));
 
       Plan records = await(other.admin().planDeleteRecords("orders", latest()));
-      assertEquals("deletes 6 records of orders", records.toString());
+      assertEquals("deletes up to 6 records of orders", records.toString());
       await(records.apply());
       Plan deletion = await(other.admin().planDeleteTopic("orders"));
       assertEquals("deletes orders: 6 partitions with 0 records", deletion.toString());

@@ -233,7 +233,7 @@ class GroupsIT {
     fill("shortened", 2);
     commit("late", "shortened", 2, 10);
     Plan deletion = await(admin.planDeleteRecords("shortened", offset(8)));
-    assertEquals("deletes 16 records of shortened", deletion.toString());
+    assertEquals("deletes up to 16 records of shortened", deletion.toString());
     await(deletion.apply());
 
     assertEquals(Map.of(0, 8L, 1, 8L), await(admin.offsets("shortened", earliest())));
@@ -251,7 +251,7 @@ class GroupsIT {
     assertEquals(18, await(admin.lag("both")).records());
 
     Plan deletion = await(admin.planDeleteTopic("deleted"));
-    assertEquals("deletes deleted: 1 partition with 10 records", deletion.toString());
+    assertEquals("deletes deleted: 1 partition with up to 10 records", deletion.toString());
     await(deletion.apply());
     await(deletion.apply());
     assertThrows(GofkaException.Refused.class, () -> await(admin.topic("deleted")));
@@ -271,7 +271,7 @@ class GroupsIT {
             new OffsetReset.Change(new TopicPartition("reset", 1), 9, 6)),
         back.changes());
     assertEquals(
-        "moved reads 7 records of reset again, from "
+        "moved reads up to 7 records of reset again, from "
             + fourHoursAgo.toString().substring(0, 16)
             + "Z",
         back.toString());
@@ -283,13 +283,15 @@ class GroupsIT {
 
     OffsetReset onePartition = await(admin.planReset("moved", "reset", 1, offset(7)));
     assertTrue(
-        onePartition.toString().startsWith("moved skips 1 record of reset, and goes on at 20"),
+        onePartition
+            .toString()
+            .startsWith("moved skips up to 1 record of reset, and goes on at 20"),
         onePartition.toString());
     await(onePartition.apply());
     assertEquals(List.of(6L, 7L), committed("moved"));
 
     assertEquals(
-        "moved skips 7 records of reset, and goes on with new ones",
+        "moved skips up to 7 records of reset, and goes on with new ones",
         await(admin.planReset("moved", "reset", latest())).toString());
   }
 

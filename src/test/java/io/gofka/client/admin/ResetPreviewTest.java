@@ -32,13 +32,13 @@ class ResetPreviewTest {
   @Test
   void sentenceTellsWhatIsReadAgainOrSkipped() {
     assertEquals(
-        "billing reads 12,480 records of orders again, from 2026-01-01T09:14Z",
+        "billing reads up to 12,480 records of orders again, from 2026-01-01T09:14Z",
         sentence(Map.of(0, 20_000L, 1, 500L), Map.of(0, 7_520L, 1, 500L)));
     assertEquals(
-        "billing skips 1 record of orders, and goes on at 2026-01-01T09:14Z",
+        "billing skips up to 1 record of orders, and goes on at 2026-01-01T09:14Z",
         sentence(Map.of(0, 200L), Map.of(0, 201L)));
     assertEquals(
-        "billing reads 10 records of orders again, from 2026-01-01T09:14Z, and skips 5 records",
+        "billing reads up to 10 records of orders again, from 2026-01-01T09:14Z, and skips up to 5 records",
         sentence(Map.of(0, 200L, 1, 200L), Map.of(0, 190L, 1, 205L)));
     assertEquals("billing stays where it is in orders", sentence(Map.of(0, 200L), Map.of(0, 200L)));
     assertEquals(
@@ -49,7 +49,7 @@ class ResetPreviewTest {
   @Test
   void recordsThatTheLogNoLongerHasAreNotSkipped() {
     assertEquals(
-        "billing skips 50 records of orders, and goes on with new ones",
+        "billing skips up to 50 records of orders, and goes on with new ones",
         preview(Map.of(0, 7L), Map.of(0, 150L)).sentence(Optional.empty()));
     assertEquals(
         "billing moves past deleted records of orders", sentence(Map.of(0, 7L), Map.of(0, 100L)));

@@ -98,7 +98,7 @@ class GroupPagesIT {
     BROWSER.open(page + "/groups/billing#reset?group=billing");
     BROWSER.see("Move a group");
     BROWSER.run("document.querySelector('dialog [value=start]').click()");
-    BROWSER.see("billing would read " + RECORDS + " records again.");
+    BROWSER.see("billing would read up to " + RECORDS + " records again.");
     BROWSER.run("document.querySelector('dialog .btn.main').click()");
     BROWSER.see("billing is moved.");
     assertEquals(sent, lag("billing"));

@@ -184,7 +184,7 @@ class TopicPagesIT {
       producer.send(new ProducerRecord<>("invoices", 0, "late", "not committed yet"));
       producer.flush();
       BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/invoices/messages?key=late");
-      BROWSER.see("An open transaction holds back 1 record.");
+      BROWSER.see("An open transaction holds back up to 1 record.");
       BROWSER.see("import-7");
       BROWSER.click(Kind.BUTTON, "Show uncommitted records");
       BROWSER.see("not committed yet");
@@ -247,7 +247,7 @@ class TopicPagesIT {
           "mirror create old --topics clicks --source %s -b %s"
               .formatted(source.bootstrap(), NODE.bootstrap()));
       BROWSER.open(page + "/topics");
-      BROWSER.see("0 records, ");
+      BROWSER.see("0 offsets, ");
       BROWSER.click(Kind.LINK, "clicks");
       BROWSER.see(source.bootstrap());
       BROWSER.see("set by the mirror");

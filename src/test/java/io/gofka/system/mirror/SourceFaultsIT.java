@@ -247,10 +247,10 @@ class SourceFaultsIT {
     both.mirror("set", "old", login);
 
     assertEquals(2, both.awaitSame("orders").size());
-    both.awaitStatus("old", "^old: copying", "; 10 records skipped");
+    both.awaitStatus("old", "^old: copying", "; 10 offsets skipped");
     gofka.kill();
     gofka.start();
-    both.awaitStatus("old", "; 10 records skipped");
+    both.awaitStatus("old", "; 10 offsets skipped");
   }
 
   @Test

@@ -62,7 +62,7 @@ final class GroupMoves {
                 "to",
                 Field.Type.TEXT,
                 "start, end, time (the first record of that time), offset, or shift (so many"
-                    + " records further)."),
+                    + " offsets further)."),
             Field.optional(
                 "value",
                 Field.Type.WHOLE,

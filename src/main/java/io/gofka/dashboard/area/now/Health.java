@@ -132,7 +132,9 @@ record Health(
     }
     String detail =
         trouble.kind() == GroupTrouble.Kind.LOST_MEMBERS
-            ? number(worst.records()) + (worst.records() == 1 ? " record waits" : " records wait")
+            ? (worst.records() == 1
+                ? "1 record waits"
+                : "Up to " + number(worst.records()) + " records wait")
             : capital(trouble.detail());
     return new Health(Level.WARN, first, detail + "." + others + " " + said, named, manual)
         .withManual("dashboard#warnings-about-groups");

@@ -67,7 +67,7 @@ class HealthTest {
 
     assertSays(
         Level.WARN,
-        lost + "33,000 records wait. " + more + " All 24 partitions are healthy.",
+        lost + "Up to 33,000 records wait. " + more + " All 24 partitions are healthy.",
         of(healthy()).with(lags.all()));
     assertSays(
         Level.BAD,

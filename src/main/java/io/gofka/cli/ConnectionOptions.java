@@ -7,6 +7,7 @@ import io.gofka.client.connection.ClientSecurity;
 import io.gofka.common.HostPort;
 import io.gofka.common.ProtectionRule;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,14 @@ public class ConnectionOptions extends CommandOutput {
 
   private ClientSecurity security;
   private RegistryLogin.Given registry;
+
+  private Map<String, String> environment = System.getenv();
+
+  /** For a command's second cluster, which must not get the first cluster's login or registry. */
+  public final void ignoreVariables() {
+    environment = new HashMap<>(environment);
+    environment.keySet().removeIf(name -> name.startsWith("GOFKA_"));
+  }
 
   /** How long to wait for an answer. */
   public final Duration timeout() {
@@ -134,7 +143,7 @@ public class ConnectionOptions extends CommandOutput {
 
   private LoginOptions.Given login() {
     if (login == null) {
-      login = checked(() -> new LoginOptions.Given(this::option, System.getenv()));
+      login = checked(() -> new LoginOptions.Given(this::option, environment));
     }
     return login;
   }

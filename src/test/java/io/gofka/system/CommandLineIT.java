@@ -126,7 +126,7 @@ class CommandLineIT {
               script.formatted(
                   FIXTURE.bootstrap(), from, to, emptyRegistry.getAddress().getPort()));
 
-      assertTrue(run.err().contains("but the target's registry"), run.all());
+      assertTrue(run.err().matches("(?s).*schema id \\d+, but the target's registry.*"), run.all());
       assertTrue(
           run.out().endsWith("1 record copied from %s to %s.\n".formatted(from, to)), run.all());
       assertArrayEquals(all(from).get(0).value(), all(to).get(0).value());

@@ -7,37 +7,71 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
+import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.admin.Tools;
+import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.Set;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The committed records of a topic between two places, for a command that must miss none. */
 public final class WholeRange {
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+
   private final ClientConnection connection;
   private final Gofka kafka;
   private final PartitionOffsets found;
 
   /**
-   * @throws GofkaException if a partition can't be read
+   * @throws GofkaException if a partition can't be read, or a transaction in the range stays open
    */
   public WholeRange(ClientConnection connection, Gofka kafka, String topic, Place from, Place to) {
     this.connection = connection;
     this.kafka = kafka;
     var cluster = ClientParts.of(kafka).cluster();
     var layout = connection.await(cluster.loop().uni(() -> cluster.refreshNow(topic)));
-    found =
-        new PartitionOffsets.Lookup(connection, kafka, true).find(layout.partitions(), from, to);
-    found
+    var lookup = new PartitionOffsets.Lookup(connection, kafka, false);
+    found = whole(lookup.find(layout.partitions(), from, to));
+    TimeAsOffset.refuse(from, found.ranges().starts().values());
+    TimeAsOffset.refuse(to, found.ranges().ends().values());
+    awaitOpenTransactions();
+  }
+
+  private static PartitionOffsets whole(PartitionOffsets offsets) {
+    offsets
         .error()
         .ifPresent(
             error -> {
               throw new GofkaException.Refused(error.message(), error.code());
             });
-    TimeAsOffset.refuse(from, found.ranges().starts().values());
-    TimeAsOffset.refuse(to, found.ranges().ends().values());
+    return offsets;
+  }
+
+  /** Committed records can lie behind the first record of an open transaction. */
+  private void awaitOpenTransactions() {
+    Map<TopicPartition, Long> ends = found.ranges().ends();
+    long deadlineMs = Clock.SYSTEM.nowMs() + connection.timeout().toMillis();
+    List<TopicPartition> open = new ArrayList<>(ends.keySet());
+    while (true) {
+      var stable = connection.await(Tools.of(kafka).topics().lastStableOffsets(List.copyOf(open)));
+      open.removeIf(partition -> stable.get(partition) >= ends.get(partition));
+      if (open.isEmpty()) {
+        return;
+      }
+      if (Clock.SYSTEM.nowMs() >= deadlineMs) {
+        throw new GofkaException.Refused(
+            "An open transaction holds records of %s back. See 'gofka transactions', or end the range earlier with --to"
+                .formatted(PartitionOffsets.names(open)),
+            "OPEN_TRANSACTION");
+      }
+      Uni.createFrom().voidItem().onItem().delayIt().by(CHECK_INTERVAL).await().indefinitely();
+    }
   }
 
   /** The range has at most this many records. */
@@ -46,11 +80,6 @@ public final class WholeRange {
     return found.ranges().ends().entrySet().stream()
         .mapToLong(end -> Math.max(0, end.getValue() - starts.get(end.getKey())))
         .sum();
-  }
-
-  /** The partitions in which the range ends early, at an open transaction. */
-  public Set<TopicPartition> heldBack() {
-    return found.heldBack().keySet();
   }
 
   /**

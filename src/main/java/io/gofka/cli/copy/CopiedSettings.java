@@ -20,11 +20,17 @@ record CopiedSettings(
     Map<String, String> first, Map<String, String> afterwards, Set<String> omitted) {
   private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
+  /** Unknown to Gofka, and to Kafka from 4.0 on. */
+  private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+
   private static final Map<String, String> KEEPING_TIMESTAMPS =
       Map.of(
-          "message.timestamp.type", "CreateTime",
-          "message.timestamp.before.max.ms", NO_LIMIT,
-          "message.timestamp.difference.max.ms", NO_LIMIT);
+          "message.timestamp.type",
+          "CreateTime",
+          "message.timestamp.before.max.ms",
+          NO_LIMIT,
+          TIMESTAMP_DIFFERENCE,
+          NO_LIMIT);
 
   /** Where the target is, compared with the source. */
   enum Distance {
@@ -51,7 +57,7 @@ record CopiedSettings(
   private void add(String name, Setting setting, Distance distance) {
     String value = setting.value().orElseThrow();
     String keeping = KEEPING_TIMESTAMPS.getOrDefault(name, value);
-    if (!keeping.equals(value)) {
+    if (!keeping.equals(value) && fits(name, distance)) {
       first.put(name, keeping);
       afterwards.put(name, value);
     } else if (setting.source() != Setting.Source.OWN) {
@@ -77,7 +83,10 @@ record CopiedSettings(
     return switch (distance) {
       case SAME_REPLICATION -> true;
       case SAME_CLUSTER -> !name.equals("min.insync.replicas");
-      case OTHER_CLUSTER -> !MirrorOwnership.isLocal(name) && !name.matches("(remote|local)\\..*");
+      case OTHER_CLUSTER ->
+          !MirrorOwnership.isLocal(name)
+              && !name.equals(TIMESTAMP_DIFFERENCE)
+              && !name.matches("(remote|local)\\..*");
     };
   }
 }

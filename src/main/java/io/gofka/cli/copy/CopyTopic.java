@@ -16,7 +16,6 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Setting;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.connection.Fault;
 import io.gofka.client.value.Place;
 import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
@@ -174,7 +173,7 @@ public final class CopyTopic implements Callable<Integer> {
     }
     CopyRun.Target plan =
         append ? existing(topic, target, name) : created(source, topic, target, name);
-    warn(plan, range);
+    warn(plan);
     JsonObject result = JsonObject.of("source", topic.name(), "target", name);
     if (dryRun) {
       Map<String, Object> all = new TreeMap<>(plan.settings().first());
@@ -244,17 +243,15 @@ public final class CopyTopic implements Callable<Integer> {
         name, Optional.of(creation), copied, count == topic.partitions().size());
   }
 
-  private void warn(CopyRun.Target plan, WholeRange range) {
+  private void warn(CopyRun.Target plan) {
     if (!plan.settings().omitted().isEmpty()) {
       connection.warn(
           "These settings may not fit the target, and are left out: %s. --config sets them."
               .formatted(String.join(", ", plan.settings().omitted())));
     }
-    if (!range.heldBack().isEmpty()) {
-      connection.noteProblem();
+    if (!plan.keepsPartitions()) {
       connection.warn(
-          "The copy of %s ends early, at an open transaction. See 'gofka transactions'."
-              .formatted(Fault.names(range.heldBack())));
+          "The target has another number of partitions. The records of a key keep their order only if they lie in one partition of the source.");
     }
   }
 

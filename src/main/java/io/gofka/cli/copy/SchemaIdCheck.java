@@ -17,6 +17,10 @@ import java.util.function.Function;
 record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
   static final String OPTION = "--unchecked-schemas";
 
+  private static final String OTHER_SCHEMA =
+      "the target's registry lacks that id, or has another schema for it. To encode the records"
+          + " anew, register the schema there, and pipe consume into produce.";
+
   static RecordDecoder decoder(RegistryOptions registry, ClientConnection connection, Gofka kafka) {
     return RecordDecoder.AUTO.with(
         new RecordSchemas(
@@ -40,24 +44,20 @@ record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
       return;
     }
     Optional<String> json = original.get().json();
-    if (json.isPresent()) {
-      prepare(target, record);
-      if (!json.equals(reading.apply(target).flatMap(SchemaText::json))) {
-        throw refusal(
-            record,
-            part,
-            original.get(),
-            trouble(target)
-                .map(why -> "the target's registry can't be asked. " + why)
-                .orElse(
-                    "the target's registry lacks that id, or has another schema for it. To encode the records anew, register the schema there, and pipe consume into produce."));
-      }
-    } else if (trouble(source).isPresent()) {
+    if (json.isEmpty() && trouble(source).isPresent()) {
       throw refusal(
           record,
           part,
           original.get(),
           "the source's registry can't be asked. " + trouble(source).get());
+    }
+    prepare(target, record);
+    if (!json.equals(reading.apply(target).flatMap(SchemaText::json))) {
+      String why =
+          trouble(target)
+              .map(cause -> "the target's registry can't be asked. " + cause)
+              .orElse(OTHER_SCHEMA);
+      throw refusal(record, part, original.get(), why);
     }
   }
 
@@ -80,7 +80,7 @@ record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
                 record.topic(),
                 record.partition(),
                 record.offset(),
-                schema.id(),
+                schema.id().orElseThrow(),
                 why,
                 OPTION),
         "SCHEMA_ID_MISMATCH");

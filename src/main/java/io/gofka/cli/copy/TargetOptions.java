@@ -45,6 +45,7 @@ final class TargetOptions {
         .setOut(source.out())
         .setErr(source.err())
         .parseArgs(options.toArray(String[]::new));
+    line.connection.ignoreVariables();
     return line.connection;
   }
 }

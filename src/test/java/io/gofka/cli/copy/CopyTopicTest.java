@@ -150,7 +150,7 @@ class CopyTopicTest {
   }
 
   @Test
-  void abortedRecordsAreLeftOutAndAnOpenTransactionIsNamed() throws Exception {
+  void abortedRecordsAreLeftOutAndAnOpenTransactionCutsNothingOff() throws Exception {
     gofka(0, "topics create payments -p 1");
     var producer = HERE.producer(Map.of("transactional.id", "pay"));
     producer.initTransactions();
@@ -163,10 +163,13 @@ class CopyTopicTest {
     producer.beginTransaction();
     producer.send(new ProducerRecord<>("payments", "open", "")).get();
 
-    assertTells(3, "topics copy payments paid --strict", "payments-0 ends early");
+    HERE.producer(Map.of()).send(new ProducerRecord<>("payments", "behind", "")).get();
 
-    assertEquals(List.of("committed"), keys("paid"));
+    gofka(1, "topics copy payments paid --timeout 1");
     producer.abortTransaction();
+    gofka(0, "topics copy payments paid");
+
+    assertEquals(List.of("committed", "behind"), keys("paid"));
   }
 
   @Test

@@ -62,6 +62,7 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
         <button class="btn tiny" type="button" @click=${() => { headers.push({ name: '', text: '', hint: '' }); draw(); }}>Add header</button></fieldset>`,
     say(values) {
       const edited = ['key', 'value', 'headers'].filter(part => !keep(values).includes(part));
+      if (record.incomplete && !edited.includes('value')) return { hard: true, go: 'Send it', bad: 'This dead letter lacks the value of its record. Give a value, or send the record that its headers name.' };
       return {
         bad: values.topic ? '' : 'The record was not written. Choose a topic.', go: sent ? 'Send once more' : 'Send it',
         text: sent ? html`<b>Written after ${sent.ms} ms.</b><br><a href=${linkTo(sent, { keyFormat, valueFormat })} @click=${closeForm}>${sent.topic}-${sent.partition}, offset ${count(sent.offset)}</a>`

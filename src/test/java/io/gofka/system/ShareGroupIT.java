@@ -11,6 +11,7 @@ import static org.apache.kafka.clients.consumer.AcknowledgeType.RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import java.util.List;
@@ -50,6 +51,38 @@ class ShareGroupIT {
 
       assertEquals(List.of("b#2"), deliveries(accept(second, 1)));
       queue.awaitStartOffset(6);
+    }
+  }
+
+  @Test
+  void deadLetterGoesBackOnceAndOnlyWithItsContent() throws Exception {
+    try (var queue = new ShareQueue(FIXTURE.bootstrap()).create(Map.of())) {
+      String dead = "dlq." + queue.name;
+      KafkaClients.createTopic(
+          queue.admin,
+          dead,
+          1,
+          Map.of("errors.deadletterqueue.group.enable", "true", "max.message.bytes", "1000"));
+      queue
+          .set("errors.deadletterqueue.topic.name", dead)
+          .set("errors.deadletterqueue.copy.record.enable", "true")
+          .send("a", "too large".repeat(200));
+      var member = queue.member(atMost(2));
+      acknowledge(member, next(member), record -> REJECT);
+      queue.awaitStartOffset(2);
+
+      for (String expected : List.of("Sent 1 letter back.", "No dead letter is left")) {
+        var calls = new CommandLineCalls();
+        var line =
+            List.of(
+                "records", "send-back", dead, "--yes", "--timeout=120", "-b", FIXTURE.bootstrap());
+        assertEquals(0, calls.run(line), calls.err::toString);
+        assertTrue(calls.out.toString().contains(expected), calls.out::toString);
+      }
+      queue.send("end");
+      var arrived = accept(member, 2);
+      assertEquals(List.of("a#1", "end#1"), deliveries(arrived));
+      assertEquals(List.of(), List.of(arrived.get(0).headers().toArray()));
     }
   }
 

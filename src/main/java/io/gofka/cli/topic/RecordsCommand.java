@@ -22,15 +22,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gofka records}: the room for {@code records delete}. */
+/** {@code gofka records}: the room for {@code records delete} and {@code records send-back}. */
 @Command(
     name = "records",
     description = RecordsCommand.SUMMARY,
     abbreviateSynopsis = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {RecordsCommand.Delete.class, HelpCommand.class})
+    subcommands = {RecordsCommand.Delete.class, SendBack.class, HelpCommand.class})
 public final class RecordsCommand implements Callable<Integer> {
-  public static final String SUMMARY = "Delete the oldest records of a topic.";
+  public static final String SUMMARY = "Delete old records, or send dead letters back.";
 
   @Mixin private ClientConnection connection;
 

@@ -1,11 +1,13 @@
 package io.gofka.system.browser;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.InLongRuns;
+import io.gofka.system.KafkaClients;
 import io.gofka.system.RegistryCalls;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Broker;
@@ -111,6 +113,34 @@ class TopicPagesIT {
     BROWSER.click(Kind.BUTTON, "Close");
     BROWSER.seeNot(missing);
     gofka(0, "topics delete receipts --yes -b " + NODE.bootstrap());
+  }
+
+  @Test
+  void deadLettersAreOfferedOnce() throws Exception {
+    gofka(0, "topics create jobs -b " + NODE.bootstrap());
+    gofka(0, "topics create dlq.jobs -b " + NODE.bootstrap());
+    try (var producer = KafkaClients.producer(NODE.bootstrap(), Map.of())) {
+      for (String value : new String[] {null, "a", "b"}) {
+        var letter = new ProducerRecord<String, String>("dlq.jobs", 0, null, value);
+        letter.headers().add("__dlq.errors.topic", "jobs".getBytes(UTF_8));
+        producer.send(letter).get();
+      }
+    }
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/dlq.jobs/messages");
+    BROWSER.click(Kind.BUTTON, "Send dead letters back");
+    BROWSER.see("They lack the content of their records");
+    BROWSER.click(Kind.BUTTON, "Send 2 letters back");
+    BROWSER.see("2 letters sent back.");
+    BROWSER.reload();
+    BROWSER.see("They were sent back earlier.");
+    BROWSER.see("No dead letter is left to send back.");
+    BROWSER.run(
+        "const repeat = document.querySelector('[name=repeat]'); repeat.value = 'all'; repeat.dispatchEvent(new Event('change'))");
+    BROWSER.see("Send 2 letters back");
+
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics#resend?topic=dlq.jobs&p=0&offset=0");
+    BROWSER.see("This dead letter lacks the value of its record.");
+    gofka(0, "topics delete jobs dlq.jobs __sent_back.dlq.jobs --yes -b " + NODE.bootstrap());
   }
 
   /** A link to a record makes the page call the node while the page loads. */

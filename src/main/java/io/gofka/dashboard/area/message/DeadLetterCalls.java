@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Access;
@@ -9,23 +8,29 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.CallsShell;
+import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.gofka.tools.letters.DeadLetters;
+import io.gofka.tools.letters.JournalRefused;
+import io.gofka.tools.letters.Letter;
+import io.gofka.tools.letters.LetterReport;
+import io.gofka.tools.letters.Repeat;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sends dead letters back to the topics that their headers name, in the steps of {@link
@@ -39,36 +44,13 @@ import java.util.function.Function;
  */
 final class DeadLetterCalls {
   private static final int MAX_SENT = 200;
-  private static final long MAX_SENT_BYTES = 4 << 20;
   private static final int MAX_PREVIEWED = 5_000;
-  private static final long MAX_WAIT_S = 20;
-
-  private enum Outcome {
-    /** In a preview: it would be sent. */
-    READY,
-    /** It isn't sent, and another attempt changes nothing. */
-    SKIPPED,
-    SENT,
-    /** It is certainly not written. */
-    FAILED,
-    /** It may be written, or still be on its way. */
-    UNKNOWN
-  }
-
-  /**
-   * @param topic empty for a record that names none
-   */
-  private record Result(String topic, Outcome outcome, String why) {}
-
-  /** What decides whether a record can go back, without the record's value. */
-  private record Letter(String place, Optional<LetterOrigin> origin, boolean isIncomplete) {
-    static Letter of(KafkaRecord<byte[], byte[]> record) {
-      return new Letter(
-          record.partition() + "-" + record.offset(),
-          LetterOrigin.of(record.headers()),
-          LetterOrigin.isIncomplete(record.headers()));
-    }
-  }
+  private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+  private static final Field REPEAT =
+      Field.optional(
+          "repeat",
+          Field.Type.TEXT,
+          "Which letters are sent although they may have gone back before: none, unknown or all. Default: none, but all for a caller who may not use the topic __sent_back.TOPIC.");
 
   private final Function<Caller, Future<Gofka>> client;
   private final ResultSteps steps;
@@ -89,7 +71,7 @@ final class DeadLetterCalls {
             Access.RECORDS,
             Permission.onTopic(Operation.READ),
             "Where the next dead letters would be sent back to. Ask again with the rest until it is empty.",
-            List.of(ResultSteps.TOPIC, ResultSteps.QUERY, ResultSteps.RANGES),
+            List.of(ResultSteps.TOPIC, ResultSteps.QUERY, ResultSteps.RANGES, REPEAT),
             this::preview),
         new Call(
             "letters.send",
@@ -97,7 +79,7 @@ final class DeadLetterCalls {
             "/topics/{topic}/dead-letters",
             Access.COMMAND,
             Permission.onTopic(Operation.READ),
-            "Sends the next 200 dead letters back, and tells the outcome of each. Needs Write on their topics.",
+            "Sends the next 200 dead letters back, each once, and tells the outcome of each. Needs Write on their topics.",
             List.of(
                 ResultSteps.TOPIC,
                 ResultSteps.QUERY,
@@ -105,7 +87,8 @@ final class DeadLetterCalls {
                 Field.required(
                     "destinations",
                     Field.Type.LIST,
-                    "Topics whose letters are sent; others are skipped.")),
+                    "Topics whose letters are sent; others are skipped."),
+                REPEAT),
             this::send));
   }
 
@@ -117,36 +100,57 @@ final class DeadLetterCalls {
     return selection;
   }
 
-  private Future<JsonObject> preview(Arguments asked) {
-    List<Letter> letters = new ArrayList<>();
-    return steps
-        .step(
-            asked,
-            selection(asked),
-            record -> letters.add(Letter.of(record)) && letters.size() < MAX_PREVIEWED)
+  private static Optional<Repeat> repeat(Arguments asked) {
+    return asked
+        .optionalText("repeat")
         .map(
-            answer ->
-                answer.put(
-                    "groups",
-                    groups(letters, letters.stream().map(one -> plan(asked, one)).toList())));
+            name ->
+                Repeat.named(name)
+                    .orElseThrow(
+                        () ->
+                            Refused.badRequest(
+                                "repeat must be none, unknown or all, not " + name + ".")));
   }
 
-  private Result plan(Arguments asked, Letter letter) {
-    String topic = letter.origin().map(LetterOrigin::topic).orElse("");
-    Optional<String> problem = checks.ofTopic(asked.caller(), topic);
-    if (topic.isEmpty()) {
-      problem = Optional.of("No header names the topic that they came from.");
-    } else if (topic.equals(asked.text("topic"))) {
-      problem = Optional.of("They are in the topic that they name.");
-    } else if (letter.isIncomplete()) {
-      problem = Optional.of("Their values were too large for this topic and are left out.");
+  private Future<LetterReport> ask(
+      Arguments asked, Repeat repeat, Function<DeadLetters, Uni<LetterReport>> question) {
+    return client
+        .apply(asked.caller())
+        .map(kafka -> new DeadLetters(kafka, asked.text("topic"), repeat, MAX_WAIT))
+        .compose(letters -> Gofka.toFuture(question.apply(letters)));
+  }
+
+  private Map<String, String> excluded(
+      Arguments asked, Stream<Letter> letters, Predicate<String> isChosen) {
+    Map<String, String> excluded = new HashMap<>();
+    for (String topic : letters.map(Letter::topic).distinct().toList()) {
+      if (!isChosen.test(topic)) {
+        excluded.put(topic, DeadLetters.NOT_CHOSEN);
+      }
+      checks.ofTopic(asked.caller(), topic).ifPresent(why -> excluded.put(topic, why));
     }
-    return new Result(
-        topic, problem.isPresent() ? Outcome.SKIPPED : Outcome.READY, problem.orElse(""));
+    return excluded;
+  }
+
+  private Future<JsonObject> preview(Arguments asked) {
+    Repeat repeat = repeat(asked).orElse(Repeat.NONE);
+    List<Letter> found = new ArrayList<>();
+    Future<JsonObject> step =
+        steps.step(
+            asked,
+            selection(asked),
+            record -> found.add(Letter.of(record)) && found.size() < MAX_PREVIEWED);
+    return step.map(read -> excluded(asked, found.stream(), topic -> true))
+        .compose(excluded -> ask(asked, repeat, letters -> letters.preview(found, excluded)))
+        .map(report -> step.result().mergeIn(report.json()))
+        .recover(
+            cause ->
+                Future.failedFuture(Failures.explained("The letters can't be checked.", cause)));
   }
 
   /** A call that is refused has sent nothing: sending begins when the whole step has been read. */
   private Future<JsonObject> send(Arguments asked) {
+    Optional<Repeat> repeat = repeat(asked);
     List<KafkaRecord<byte[], byte[]>> records = new ArrayList<>();
     AtomicLong bytes = new AtomicLong();
     long latestStartMs = Clock.SYSTEM.nowMs() + CallsShell.TIMEOUT_MS / 2;
@@ -157,12 +161,10 @@ final class DeadLetterCalls {
             selection,
             record ->
                 records.add(record)
-                    && bytes.addAndGet(RecordRow.size(record)) < MAX_SENT_BYTES
+                    && bytes.addAndGet(DeadLetters.sizeOf(record)) < DeadLetters.FULL_BYTES
                     && records.size() < MAX_SENT);
-    return Future.all(step, checks.prepare())
-        .compose(read -> client.apply(asked.caller()))
-        .compose(
-            gofka -> {
+    return step.compose(
+            read -> {
               if (selection.filters() && step.result().containsKey("registry")) {
                 throw Refused.unavailable(
                     "The search needs schemas. " + step.result().getString("registry"));
@@ -171,71 +173,35 @@ final class DeadLetterCalls {
                 throw Refused.unavailable(
                     "Reading the letters took too long, so these were not sent.");
               }
-              return Future.all(
-                  records.stream().map(record -> sendBack(gofka, asked, record)).toList());
+              return sendBack(asked, repeat, records);
             })
-        .map(
-            sent ->
-                step.result()
-                    .put("groups", groups(records.stream().map(Letter::of).toList(), sent.list())));
+        .map(report -> step.result().mergeIn(report.json()))
+        .recover(
+            cause ->
+                Future.failedFuture(Failures.explained("These letters were not sent.", cause)));
   }
 
-  private Future<Result> sendBack(
-      Gofka gofka, Arguments asked, KafkaRecord<byte[], byte[]> record) {
-    Letter letter = Letter.of(record);
-    Result planned = plan(asked, letter);
-    String topic = planned.topic();
-    if (planned.outcome() == Outcome.SKIPPED) {
-      return Future.succeededFuture(planned);
-    }
-    if (!asked.list("destinations").contains(topic)) {
-      return Future.succeededFuture(
-          new Result(topic, Outcome.SKIPPED, "This topic was not chosen."));
-    }
-    LetterOrigin origin = letter.origin().orElseThrow().within(checks.partitions(topic));
-    Optional<String> problem = checks.ofPartition(topic, origin.partition(), record.key());
-    if (problem.isPresent()) {
-      return Future.succeededFuture(new Result(topic, Outcome.FAILED, problem.get()));
-    }
-    return Gofka.toFuture(gofka.send(origin.restore(record)))
-        .timeout(MAX_WAIT_S, TimeUnit.SECONDS)
-        .map(new Result(topic, Outcome.SENT, ""))
-        .otherwise(cause -> failure(topic, cause));
-  }
-
-  private static Result failure(String topic, Throwable cause) {
-    if (cause instanceof TimeoutException) {
-      return new Result(
-          topic,
-          Outcome.UNKNOWN,
-          "The cluster has not confirmed them for "
-              + MAX_WAIT_S
-              + " s. They can still be written within two minutes.");
-    }
-    boolean isCertain =
-        cause instanceof GofkaException
-            && !(cause instanceof GofkaException.Unavailable late && late.outcomeUnknown());
-    return new Result(
-        topic, isCertain ? Outcome.FAILED : Outcome.UNKNOWN, String.valueOf(cause.getMessage()));
-  }
-
-  private static JsonArray groups(List<Letter> letters, List<Result> results) {
-    Map<Result, List<String>> places = new LinkedHashMap<>();
-    for (int i = 0; i < letters.size(); i++) {
-      places
-          .computeIfAbsent(results.get(i), first -> new ArrayList<>())
-          .add(letters.get(i).place());
-    }
-    JsonArray groups = new JsonArray();
-    places.forEach(
-        (result, all) ->
-            groups.add(
-                new JsonObject()
-                    .put("topic", result.topic())
-                    .put("outcome", result.outcome().name().toLowerCase(Locale.ROOT))
-                    .put("why", result.why())
-                    .put("records", all.size())
-                    .put("places", new JsonArray(all.subList(0, Math.min(MAX_SENT, all.size()))))));
-    return groups;
+  /**
+   * Read on the letters and Write on their topics are enough for a caller who leaves out {@code
+   * repeat}.
+   */
+  private Future<LetterReport> sendBack(
+      Arguments asked, Optional<Repeat> repeat, List<KafkaRecord<byte[], byte[]>> records) {
+    Map<String, String> excluded =
+        excluded(asked, records.stream().map(Letter::of), asked.list("destinations")::contains);
+    Function<DeadLetters, Uni<LetterReport>> send = letters -> letters.send(records, excluded);
+    return ask(asked, repeat.orElse(Repeat.NONE), send)
+        .recover(
+            cause -> {
+              if (!(cause instanceof JournalRefused)) {
+                return Future.failedFuture(cause);
+              }
+              return repeat.isEmpty()
+                  ? ask(asked, Repeat.ALL, send)
+                  : Future.failedFuture(
+                      new Refused(
+                          Refused.Kind.FORBIDDEN,
+                          cause.getMessage() + " To do without it, repeat all letters."));
+            });
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.SchemaText;
+import io.gofka.tools.letters.LetterOrigin;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,9 @@ final class RecordData {
     RecordRow.meaning(record)
         .ifPresent(text -> shown.put("meaning", text.about() + ": " + text.said()));
     LetterOrigin.of(record.headers()).ifPresent(origin -> shown.put("origin", origin.topic()));
+    if (LetterOrigin.isIncomplete(record)) {
+      shown.put("incomplete", true);
+    }
     put(shown, "key", record.key(), decoded.key(), decoded.keySchema());
     put(shown, "value", record.value(), decoded.value(), decoded.valueSchema());
     return shown.put("fields", new JsonArray(Field.namesIn(decoded)));

@@ -6,6 +6,7 @@ import io.gofka.coordinator.share.state.ShareRecordText;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.RecordFilter;
+import io.gofka.tools.letters.LetterOrigin;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

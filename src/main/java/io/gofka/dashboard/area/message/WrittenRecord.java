@@ -15,6 +15,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.tools.inspect.BadDataException;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.SchemaEncoder;
+import io.gofka.tools.letters.LetterOrigin;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,11 @@ final class WrittenRecord {
       if (!part.equals("headers") && wanted.optionalText((String) part).isPresent()) {
         throw new Refused(UNDONE + " Either keep the " + part + " or give one.");
       }
+    }
+    if (kept("value").filter(LetterOrigin::isIncomplete).isPresent()) {
+      throw new Refused(
+          UNDONE
+              + " This dead letter lacks the value of its record. Give a value, or send the record that its headers name.");
     }
     kept("headers").ifPresent(stored -> headers.addAll(stored.headers()));
     wanted.list("headers").forEach(each -> headers.add(header(each)));

@@ -12,10 +12,7 @@
  * cluster less than 1 MB a second. A record that is sent again with its key and topic goes to the
  * same partition. Values of up to 512 KiB can be edited.
  *
- * <p>A dead letter names its topic in the header {@code dead-letter-topic}, {@code
- * kafka_dlt-original-topic}, {@code kafka_original-topic} or {@code __connect.errors.topic}. It
- * goes back to the partition where it failed first, without the headers about the failure. Only the
- * letters of the preview are sent, so a letter that fails again isn't sent a second time. Sending
- * stops after a failure.
+ * <p>{@code tools.letters} sends dead letters back. Only the letters of the preview are sent, so a
+ * letter that fails again isn't sent a second time. Sending stops after a failure.
  */
 package io.gofka.dashboard.area.message;

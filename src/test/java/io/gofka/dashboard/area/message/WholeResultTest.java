@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.InCi;
@@ -69,14 +70,26 @@ class WholeResultTest {
     String path = "/topics/dead/dead-letters";
     assertEquals(List.of(forbidden, "250 orders ready"), groups(node.done("ann", "GET", path, "")));
 
+    String once = "{'destinations':['orders'],'ranges':'0:249-251','repeat':'none'}";
+    assertEquals(403, node.as("ann", "POST", path, once).statusCode());
     JsonObject first = node.done("ann", "POST", path, "{'destinations':['orders','salaries']}");
     assertEquals(List.of(forbidden, "199 orders sent"), groups(first));
+    assertTrue(first.getString("unrecorded").contains("__sent_back.dead"));
     assertEquals("0:200-251", first.getString("rest"));
     JsonObject second = node.done("ann", "POST", path, "{'destinations':[],'ranges':'0:200-251'}");
     assertEquals(List.of("51 orders skipped This topic was not chosen."), groups(second));
 
     assertEquals(199, export("orders", "").getInteger("records"));
     assertEquals(0, export("salaries", "").getInteger("records"));
+
+    for (String operation : List.of("create", "read", "write")) {
+      node.allow("ann", operation, "topic", "__sent_back.dead");
+    }
+    assertEquals(List.of("2 orders sent"), groups(node.done("ann", "POST", path, once)));
+    assertEquals(
+        List.of("2 orders skipped They were sent back earlier."),
+        groups(node.done("ann", "POST", path, once)));
+    assertEquals(201, export("orders", "").getInteger("records"));
   }
 
   @Test

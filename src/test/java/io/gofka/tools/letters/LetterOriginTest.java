@@ -1,7 +1,5 @@
-package io.gofka.dashboard.area.message;
+package io.gofka.tools.letters;
 
-import static io.gofka.dashboard.area.message.StoredRecords.record;
-import static io.gofka.dashboard.area.message.StoredRecords.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
@@ -10,6 +8,8 @@ import io.gofka.client.Topic;
 import io.gofka.client.consume.DeadLetter;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -32,16 +32,29 @@ class LetterOriginTest {
   void letterThatFailedTwiceGoesToItsFirstTopicWithItsOwnHeaders() {
     List<Header> own = List.of(new Header("trace", new byte[] {-1}));
     List<Header> headers = afterFailureIn("retry", afterFailureIn("orders", own, 0), 0);
-    var letter = record("k", "v", headers.toArray(Header[]::new));
-    var back = RecordToSend.of(LetterOrigin.of(headers).orElseThrow().restore(letter)).encode(0);
-    assertEquals("orders-3", back.topic() + "-" + back.partition());
-    assertEquals(own, back.headers());
+    assertEquals(
+        Optional.of(new LetterOrigin("orders", OptionalLong.of(3))), LetterOrigin.of(headers));
+    assertEquals(own, LetterOrigin.ownHeaders(headers));
+  }
+
+  private static byte[] utf8(String text) {
+    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static boolean isIncomplete(String key, String value, List<Header> headers) {
+    var letter = new StoredRecord("dead", 0, 0, 0, utf8(key), utf8(value), headers);
+    return LetterOrigin.isIncomplete(new TypedRecord<>(letter, Codec.bytes(), Codec.bytes()));
   }
 
   @Test
   void letterWithoutItsValueIsIncomplete() {
-    assertEquals(false, LetterOrigin.isIncomplete(afterFailureIn("orders", List.of(), 0)));
-    assertEquals(true, LetterOrigin.isIncomplete(afterFailureIn("orders", List.of(), 1)));
+    assertEquals(false, isIncomplete(null, "v", afterFailureIn("orders", List.of(), 0)));
+    assertEquals(true, isIncomplete(null, "", afterFailureIn("orders", List.of(), 1)));
+
+    List<Header> ofShareGroup = List.of(new Header("__dlq.errors.topic", utf8("orders")));
+    assertEquals(true, isIncomplete(null, null, ofShareGroup));
+    assertEquals(true, isIncomplete(null, null, afterFailureIn("dlq.orders", ofShareGroup, 0)));
+    assertEquals(false, isIncomplete("tombstone", null, ofShareGroup));
   }
 
   @ParameterizedTest
@@ -49,6 +62,7 @@ class LetterOriginTest {
     "kafka_dlt-original-, 0000000c",
     "kafka_original-, 0000000c",
     "__connect.errors., 3132",
+    "__dlq.errors., 3132",
     "dead-letter-, 3132"
   })
   void headersOfOtherClientsAreRead(String prefix, String partition) {

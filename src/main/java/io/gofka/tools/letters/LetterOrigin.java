@@ -1,10 +1,8 @@
-package io.gofka.dashboard.area.message;
+package io.gofka.tools.letters;
 
-import io.gofka.client.Codec;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.NewRecord;
-import io.gofka.client.Topic;
+import io.gofka.client.value.LetterHeaders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,10 +16,11 @@ import java.util.regex.Pattern;
  *
  * @param partition empty when the headers don't tell
  */
-record LetterOrigin(String topic, OptionalLong partition) {
+public record LetterOrigin(String topic, OptionalLong partition) {
   /** Begins of the names of headers that end with "topic" and "partition". */
   private enum Writer {
     GOFKA_OR_SMALLRYE("dead-letter-"),
+    SHARE_GROUP("__dlq.errors."),
     CONNECT("__connect.errors."),
     SPRING("kafka_dlt-original-"),
     SPRING_RETRY_TOPICS("kafka_original-");
@@ -38,6 +37,7 @@ record LetterOrigin(String topic, OptionalLong partition) {
       List.of(
           "dead-letter-",
           "__connect.errors.",
+          "__dlq.errors.",
           "kafka_dlt-",
           "kafka_original-",
           "kafka_exception-",
@@ -47,7 +47,7 @@ record LetterOrigin(String topic, OptionalLong partition) {
   private static final Pattern DIGITS = Pattern.compile("\\d{1,9}");
 
   /** Empty when no header names a topic. */
-  static Optional<LetterOrigin> of(List<Header> headers) {
+  public static Optional<LetterOrigin> of(List<Header> headers) {
     for (Header header : headers) {
       for (Writer writer : Writer.values()) {
         if (is(header, writer, "topic") && TOPIC_NAME.matcher(text(header)).matches()) {
@@ -82,9 +82,17 @@ record LetterOrigin(String topic, OptionalLong partition) {
     return new String(header.value(), StandardCharsets.UTF_8);
   }
 
-  /** Gofka's client leaves out the value of a letter that is too large for its topic. */
-  static boolean isIncomplete(List<Header> headers) {
-    return headers.stream().anyMatch(header -> header.name().equals("dead-letter-omitted"));
+  /**
+   * Whether a dead letter lacks the content of its record. Gofka's client says so in a header. A
+   * share group doesn't, so its letter counts as incomplete if it has neither key nor value.
+   */
+  public static boolean isIncomplete(KafkaRecord<byte[], byte[]> letter) {
+    boolean isEmpty = letter.key() == null && letter.value() == null;
+    return letter.headers().stream()
+        .anyMatch(
+            header ->
+                header.name().equals(LetterHeaders.OMITTED)
+                    || (isEmpty && is(header, Writer.SHARE_GROUP, "topic")));
   }
 
   /** The same without a partition that the topic doesn't have, so that the key decides. */
@@ -92,16 +100,10 @@ record LetterOrigin(String topic, OptionalLong partition) {
     return partition.orElse(0) < partitions ? this : new LetterOrigin(topic, OptionalLong.empty());
   }
 
-  /** The record as it was before it failed, with the present time. */
-  NewRecord restore(KafkaRecord<byte[], byte[]> letter) {
-    NewRecord record =
-        Topic.of(topic, Codec.bytes(), Codec.bytes())
-            .record(letter.key(), letter.value())
-            .headers(
-                letter.headers().stream()
-                    .filter(
-                        header -> FAILURE_PREFIXES.stream().noneMatch(header.name()::startsWith))
-                    .toList());
-    return partition.isPresent() ? record.partition((int) partition.getAsLong()) : record;
+  /** The headers that the record had before it failed. */
+  static List<Header> ownHeaders(List<Header> ofLetter) {
+    return ofLetter.stream()
+        .filter(header -> FAILURE_PREFIXES.stream().noneMatch(header.name()::startsWith))
+        .toList();
   }
 }

@@ -1,0 +1,195 @@
+package io.gofka.tools.letters;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.NewTopic;
+import io.gofka.client.Position;
+import io.gofka.common.Clock;
+import io.gofka.common.TopicPartition;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.tools.letters.LetterReport.Outcome;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Kafka's consumer judges what arrives. As by default, it would also get aborted records. */
+@InCi
+class DeadLettersTest {
+  @RegisterExtension static final TestNode NODE = TestNode.inMemory();
+
+  private final Instant timestamp = Instant.now();
+  private final String jobs = "jobs-" + UUID.randomUUID();
+  private final String dead = "dlq." + jobs;
+  private final Gofka kafka = Gofka.connect(NODE.address());
+  private final LetterClient client = new LetterClient(kafka, Hang.LIMIT);
+
+  @BeforeEach
+  void createTopics() {
+    Hang.await(
+        kafka.admin().ensureTopic(NewTopic.of(jobs, 1).setting("max.message.bytes", "1000")));
+    Hang.await(kafka.admin().ensureTopic(dead, 1));
+  }
+
+  @AfterEach
+  void close() {
+    kafka.close();
+  }
+
+  /** Returns all letters of the topic. */
+  private List<KafkaRecord<byte[], byte[]>> write(String... values) {
+    var topic = LetterClient.bytes(dead);
+    for (String value : values) {
+      Hang.await(
+          kafka.send(
+              topic
+                  .record(null, value.getBytes(StandardCharsets.UTF_8))
+                  .header("__dlq.errors.topic", jobs)
+                  .timestamp(timestamp)));
+    }
+    return Hang.await(kafka.read(topic, Position.earliest(), Position.latest()).collect().asList());
+  }
+
+  private Uni<LetterReport> sending(List<KafkaRecord<byte[], byte[]>> letters, Repeat repeat) {
+    return new DeadLetters(kafka, dead, repeat, Hang.LIMIT).send(letters, Map.of());
+  }
+
+  private String send(List<KafkaRecord<byte[], byte[]>> letters, Repeat repeat) {
+    return Hang.await(sending(letters, repeat)).groups().stream()
+        .map(group -> group.records() + " " + group.result().outcome().word())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static List<String> valuesIn(String topic) {
+    var partition = new org.apache.kafka.common.TopicPartition(topic, 0);
+    List<String> values = new ArrayList<>();
+    try (var consumer = NODE.consumer(Map.of("fetch.max.wait.ms", 1))) {
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 0);
+      long end = consumer.endOffsets(List.of(partition)).get(partition);
+      while (consumer.position(partition) < end) {
+        consumer.poll(Hang.LIMIT).forEach(record -> values.add(record.value()));
+      }
+    }
+    return values;
+  }
+
+  private <T> T onLoop(Supplier<Future<T>> step) {
+    return Hang.await(client.cluster().loop().uni(step));
+  }
+
+  /** A sender that stops after its claim. Returns its next step. */
+  private Runnable claim(List<KafkaRecord<byte[], byte[]>> records, Duration ago) {
+    List<Letter> letters = records.stream().map(Letter::of).toList();
+    var journal = new Journal(client, onLoop(() -> client.cluster().refreshNow(dead)));
+    var batch =
+        LetterBatch.of(
+            new TopicPartition(jobs, 0),
+            onLoop(client::newProducerId),
+            Clock.SYSTEM.timestampMs() - ago.toMillis(),
+            letters);
+    assertEquals(
+        true, onLoop(() -> journal.read(letters).compose(read -> journal.claim(List.of(batch)))));
+    return () ->
+        assertEquals(Outcome.SENT, onLoop(new BatchWrite(client, batch, records)::run).outcome());
+  }
+
+  @Test
+  void letterGoesBackOnceUnlessAllAreRepeated() {
+    var letters = write("a", "b", "c");
+    assertEquals("1 sent", send(letters.subList(1, 2), Repeat.NONE));
+    assertEquals("2 sent, 1 skipped", send(letters, Repeat.NONE));
+    assertEquals("3 skipped", send(letters, Repeat.UNKNOWN));
+    assertEquals("1 sent", send(letters.subList(0, 1), Repeat.ALL));
+    assertEquals(List.of("b", "a", "c", "a"), valuesIn(jobs));
+  }
+
+  @Test
+  void senderThatDiedAfterItsWriteMakesNoDuplicate() {
+    var letters = write("a", "b", "c");
+    claim(letters.subList(0, 2), Duration.ZERO).run();
+    assertEquals("3 sent", send(letters, Repeat.NONE));
+    assertEquals(List.of("a", "b", "c"), valuesIn(jobs));
+  }
+
+  @Test
+  void batchOfAFrozenSenderIsSentWholeAndOnce() {
+    var letters = write("a", "b", "c");
+    Runnable wakeUp = claim(List.of(letters.get(0), letters.get(2)), Duration.ZERO);
+    assertEquals("1 sent", send(letters.subList(2, 3), Repeat.NONE));
+    assertEquals(List.of("a", "c"), valuesIn(jobs));
+    wakeUp.run();
+    assertEquals("2 skipped, 1 sent", send(letters, Repeat.NONE));
+    assertEquals(List.of("a", "c", "b"), valuesIn(jobs));
+  }
+
+  @Test
+  void sendersWithOverlappingChoicesMakeNoDuplicate() {
+    var letters = write("a", "b", "c", "d", "e", "f");
+    var senders =
+        IntStream.range(0, 4)
+            .mapToObj(first -> sending(letters.subList(first, first + 3), Repeat.NONE))
+            .toList();
+    Hang.await(Uni.join().all(senders).andFailFast());
+    assertEquals(List.of("a", "b", "c", "d", "e", "f"), valuesIn(jobs).stream().sorted().toList());
+  }
+
+  @Test
+  void batchThatTheLeaderMayHaveForgottenIsSentOnlyOnRequest() {
+    var letters = write("a", "b");
+    var unused = claim(letters.subList(0, 1), Duration.ofHours(13));
+    assertEquals("1 skipped, 1 sent", send(letters, Repeat.NONE));
+    assertEquals("1 sent, 1 skipped", send(letters, Repeat.UNKNOWN));
+    assertEquals(List.of("b", "a"), valuesIn(jobs));
+  }
+
+  @Test
+  void refusedLetterHoldsUpNoOtherLetterAndIsOfferedAgain() {
+    var letters = write("a", "b".repeat(2_000), "c");
+    assertEquals("2 sent, 1 failed", send(letters, Repeat.NONE));
+    assertEquals("2 skipped, 1 failed", send(letters, Repeat.NONE));
+    assertEquals(List.of("a", "c"), valuesIn(jobs));
+  }
+
+  @Test
+  void refusalOfOneSenderDoesNotFreeTheBatchOfAnother() {
+    var letters = write("a", "b".repeat(2_000));
+    var unused = claim(letters, Duration.ZERO);
+    assertEquals("2 unknown", send(letters, Repeat.NONE));
+    assertEquals("2 unknown", send(letters, Repeat.NONE));
+    assertEquals(List.of(), valuesIn(jobs));
+  }
+
+  @Test
+  void journalForgetsDeletedLettersAndDeletedTopics() {
+    assertEquals("1 sent", send(write("a"), Repeat.NONE));
+    Hang.await(kafka.admin().planDeleteTopic(dead).chain(plan -> plan.apply()));
+    createTopics();
+    assertEquals("1 sent", send(write("b"), Repeat.NONE));
+    Hang.await(
+        kafka.admin().planDeleteRecords(dead, Position.latest()).chain(plan -> plan.apply()));
+    assertEquals("1 sent", send(write("c"), Repeat.NONE));
+    assertEquals("1 skipped, 1 sent", send(write("d"), Repeat.NONE));
+    assertEquals(
+        4,
+        Collections.frequency(valuesIn(Journal.PREFIX + dead), null),
+        "claim and result of a and b");
+  }
+}

@@ -10,6 +10,7 @@
  *       report to this one; a {@link io.gofka.dashboard.cluster.ReportSource} is one part of a
  *       node's report.
  *   <li>{@code report}: the records of the sections of such a report.
+ *   <li>{@code remote}: the same knowledge of any Kafka cluster, polled with a client.
  *   <li>{@code web}: the HTTP server's part: files, bridge, and who may use them.
  *   <li>{@code proxy}: producing in the form of Confluent's REST Proxy.
  *   <li>{@code login}: who sends a request.

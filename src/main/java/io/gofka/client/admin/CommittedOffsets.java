@@ -25,13 +25,25 @@ import java.util.UUID;
 /** Reads the committed offsets of groups, and commits in their place while they have no members. */
 public final class CommittedOffsets {
   private static final int NO_LEADER_EPOCH = -1;
+  private static final int LAST_FETCH_WITH_TOPIC_NAMES = 9;
 
   private final AdminCalls calls;
   private final GroupCalls groups;
+  private final int highestBatchVersion;
 
   CommittedOffsets(AdminCalls calls, GroupCalls groups) {
+    this(calls, groups, Integer.MAX_VALUE);
+  }
+
+  private CommittedOffsets(AdminCalls calls, GroupCalls groups, int highestBatchVersion) {
     this.calls = calls;
     this.groups = groups;
+    this.highestBatchVersion = highestBatchVersion;
+  }
+
+  /** For frequent batches: an answer with topic ids would need the metadata of all topics. */
+  CommittedOffsets withoutTopicIds() {
+    return new CommittedOffsets(calls, groups, LAST_FETCH_WITH_TOPIC_NAMES);
   }
 
   /** An offset in a response, which names the topic by its name or its id. */
@@ -67,7 +79,7 @@ public final class CommittedOffsets {
    */
   Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch, boolean stable) {
     return calls
-        .send(brokerId, OffsetMessages.fetchAll(batch, stable))
+        .send(brokerId, OffsetMessages.fetchAll(batch, stable).upTo(highestBatchVersion))
         .compose(
             response -> {
               Map<String, List<Found>> found = new HashMap<>();

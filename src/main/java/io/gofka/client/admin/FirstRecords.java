@@ -44,7 +44,7 @@ public final class FirstRecords implements FetchListener {
    * @param empty ranges without any record: there are control records only, or none of that key is
    *     left
    */
-  record Found(Map<Range, Long> timesMs, Set<Range> empty) {}
+  public record Found(Map<Range, Long> timesMs, Set<Range> empty) {}
 
   private final Cluster cluster;
 

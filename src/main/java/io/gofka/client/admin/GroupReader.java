@@ -319,7 +319,7 @@ public final class GroupReader {
   }
 
   /** Of a type that is switched off, only what the list says is known. */
-  private Future<List<GroupDetails>> describe(
+  Future<List<GroupDetails>> describe(
       int brokerId,
       GroupDetails.Type type,
       List<ListedGroup> listed,

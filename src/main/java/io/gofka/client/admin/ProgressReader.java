@@ -31,6 +31,11 @@ public final class ProgressReader {
     this.shares = shares;
   }
 
+  /** See {@link CommittedOffsets#withoutTopicIds}. */
+  ProgressReader withoutTopicIds() {
+    return new ProgressReader(groups, committed.withoutTopicIds(), shares);
+  }
+
   /**
    * Without offsets when there is no such group. Only a group without committed offsets can be a
    * share group.

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * record itself, and so a whole batch. Of more than some partitions, only the oldest ones are
  * fetched; the others are estimated by their offsets at certain times.
  */
-final class RecordTimes {
+public final class RecordTimes {
   /** So many are fetched for one group. */
   private static final int MAX_FETCHED = 200;
 
@@ -34,7 +34,7 @@ final class RecordTimes {
   private final Cluster cluster;
   private final OffsetLookup lookup;
 
-  RecordTimes(Cluster cluster) {
+  public RecordTimes(Cluster cluster) {
     this.cluster = cluster;
     this.lookup = new OffsetLookup(cluster, true).skipping(leavesTheTimeUnknown -> {});
   }
@@ -44,7 +44,7 @@ final class RecordTimes {
    *
    * @param groups the ranges of each group; those that several have are looked up once
    */
-  Future<Found> find(List<? extends Collection<Range>> groups) {
+  public Future<Found> find(List<? extends Collection<Range>> groups) {
     Set<Range> ofLargeGroups = new HashSet<>();
     groups.stream().filter(ranges -> ranges.size() > MAX_FETCHED).forEach(ofLargeGroups::addAll);
     return estimate(ofLargeGroups)

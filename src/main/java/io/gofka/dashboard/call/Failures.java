@@ -95,7 +95,8 @@ public final class Failures {
             : undone + " " + sentence(cause));
   }
 
-  private static String sentence(Throwable cause) {
+  /** The message of a failure, with a capital letter and a full stop. */
+  public static String sentence(Throwable cause) {
     String text = String.valueOf(cause.getMessage()).trim();
     String begun = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     return begun.endsWith(".") ? begun : begun + ".";

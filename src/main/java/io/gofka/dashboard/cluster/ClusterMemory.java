@@ -73,7 +73,7 @@ public final class ClusterMemory {
   }
 
   /** The metadata at a time; that of the beginning for earlier ones. */
-  ClusterImage imageAt(long atMs) {
+  public ClusterImage imageAt(long atMs) {
     ClusterImage found = images.isEmpty() ? ClusterImage.EMPTY : images.getFirst().image();
     for (Past past : images) {
       if (past.sinceMs() > atMs) {
@@ -94,12 +94,12 @@ public final class ClusterMemory {
     return images.isEmpty() ? sinceMs : images.getFirst().sinceMs();
   }
 
-  List<ClusterEvent> events() {
+  public List<ClusterEvent> events() {
     return log.all();
   }
 
   /** Adds an event that only this node knows of. */
-  void tell(
+  public void tell(
       long atMs, ClusterEvent.Type type, ClusterEvent.Level level, String text, JsonObject about) {
     long number = log.add(atMs, type, level, text, about);
     told.put(

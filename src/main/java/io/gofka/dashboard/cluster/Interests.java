@@ -12,18 +12,18 @@ import java.util.Set;
  * are merged, lists united; of two different single values, the later viewer's counts, so whatever
  * several viewers may ask for at the same time should be a list.
  */
-final class Interests {
+public final class Interests {
   private final Map<Object, JsonObject> bySource = new LinkedHashMap<>();
   private JsonObject merged = new JsonObject();
 
   /** Sets what a viewer wants, by section. */
-  void put(Object viewer, JsonObject sections) {
+  public void put(Object viewer, JsonObject sections) {
     if (!sections.equals(bySource.put(viewer, sections))) {
       merge();
     }
   }
 
-  void remove(Object viewer) {
+  public void remove(Object viewer) {
     if (bySource.remove(viewer) != null) {
       merge();
     }
@@ -35,7 +35,7 @@ final class Interests {
   }
 
   /** What is wanted of one section. */
-  JsonObject of(String section) {
+  public JsonObject of(String section) {
     return merged.getJsonObject(section, new JsonObject());
   }
 

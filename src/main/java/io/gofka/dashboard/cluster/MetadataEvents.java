@@ -126,6 +126,8 @@ final class MetadataEvents {
     } else if (!was.fenced() && is.fenced()) {
       if (was.inControlledShutdown()) {
         tell(atMs, ClusterEvent.Type.BROKER_FENCED, Level.INFO, id, "has stopped.");
+      } else if (is.epoch() < 0) { // A polled cluster tells neither epochs nor the reason.
+        tell(atMs, ClusterEvent.Type.BROKER_FENCED, Level.WARN, id, "has stopped, or was fenced.");
       } else if (was.epoch() != is.epoch()) {
         tell(atMs, ClusterEvent.Type.BROKER_FENCED, Level.WARN, id, "has restarted.");
       } else {

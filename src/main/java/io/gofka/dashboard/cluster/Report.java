@@ -16,6 +16,9 @@ public final class Report {
   /** What was last read of each section; shared by the reports of one node. */
   private final Map<Section<?>, Mapped> latest;
 
+  /** The sections that were never JSON. */
+  private final Map<Section<?>, Object> given = new HashMap<>();
+
   /** The report of a node that has sent none. */
   public Report() {
     this(new JsonObject());
@@ -45,6 +48,14 @@ public final class Report {
     return new Report(later, latest);
   }
 
+  /** A copy with a section that is only read in this process, and so needs no JSON. */
+  public <T> Report with(Section<T> section, T content) {
+    Report copy = new Report(json, latest);
+    copy.given.putAll(given);
+    copy.given.put(section, content);
+    return copy;
+  }
+
   JsonObject json() {
     return json;
   }
@@ -54,7 +65,7 @@ public final class Report {
   <T> Optional<T> find(Section<T> section) {
     JsonObject sent = json.getJsonObject(section.name());
     if (sent == null) {
-      return Optional.empty();
+      return Optional.ofNullable((T) given.get(section));
     }
     Mapped content = section.read(sent.getMap(), latest.getOrDefault(section, Mapped.NONE));
     latest.put(section, content);

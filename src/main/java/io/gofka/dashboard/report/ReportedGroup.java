@@ -1,14 +1,18 @@
 package io.gofka.dashboard.report;
 
+import io.gofka.coordinator.group.story.Numbers;
 import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * A group, as its coordinator reports it. The last four components are there only for the groups
- * that are named in the interest {@code {names: {group: true}}}.
+ * A group, as its coordinator reports it. The components from {@code who} to {@code news} are there
+ * only for the groups that are named in the interest {@code {names: {group: true}}}.
  *
  * @param type in Kafka's words, such as {@code classic}
  * @param state in Kafka's words, such as {@code Stable}
@@ -18,6 +22,9 @@ import java.util.Optional;
  * @param who the members, by member id
  * @param named the topics that the history names
  * @param history as {@link io.gofka.broker.api.group.HistoryJson} writes it; views pass it on
+ * @param polledAt when a client has read the group; empty in a node's report. A client learns no
+ *     times of commits, so the positions and {@code emptySince} then have the times at which it
+ *     noticed them
  */
 public record ReportedGroup(
     String type,
@@ -30,7 +37,8 @@ public record ReportedGroup(
     Optional<Map<String, Member>> who,
     Optional<List<String>> named,
     Optional<JsonObject> history,
-    Optional<List<News>> news) {
+    Optional<List<News>> news,
+    Optional<Long> polledAt) {
   /** The groups that the broker coordinates, by group id. */
   public static final Section<Map<String, ReportedGroup>> SECTION = new Section<>("groups") {};
 
@@ -41,7 +49,8 @@ public record ReportedGroup(
   /**
    * @param offset of the next record that the group reads; of a share group, the start offset
    * @param at when it was committed
-   * @param lag of a share group: the records after the start offset that are not done
+   * @param lag of a share group: the records after the start offset that are not done; of a polled
+   *     group: its lag when it was read
    */
   public record Position(long offset, long at, Optional<Long> lag) {}
 
@@ -62,7 +71,21 @@ public record ReportedGroup(
       Map<String, List<Integer>> partitions,
       String has,
       Optional<Integer> epoch,
-      Optional<String> target) {}
+      Optional<String> target) {
+    /** Topics or subtopologies that one member's line names. */
+    private static final int MAX_IN_LINE = 4;
+
+    /** The text for {@code has} and {@code target}, from partitions by topic. */
+    public static String line(Map<String, ? extends Collection<Integer>> assigned) {
+      Map<String, Collection<Integer>> numbers = new TreeMap<>(assigned);
+      numbers.values().removeIf(Collection::isEmpty);
+      return numbers.entrySet().stream()
+              .limit(MAX_IN_LINE)
+              .map(topic -> Numbers.of(topic.getKey(), topic.getValue()).text())
+              .collect(Collectors.joining(", "))
+          + (numbers.size() > MAX_IN_LINE ? ", ..." : "");
+    }
+  }
 
   /** Something that has happened to the group. */
   public record News(long at, String text) {}
@@ -87,12 +110,24 @@ public record ReportedGroup(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
   public ReportedGroup withPositions(Map<String, Map<Integer, Position>> others) {
     return new ReportedGroup(
-        type, state, protocol, members, others, unowned, emptySince, who, named, history, news);
+        type,
+        state,
+        protocol,
+        members,
+        others,
+        unowned,
+        emptySince,
+        who,
+        named,
+        history,
+        news,
+        polledAt);
   }
 
   public ReportedGroup withoutDetails() {
@@ -112,6 +147,7 @@ public record ReportedGroup(
         Optional.of(who),
         Optional.of(named),
         Optional.of(history),
-        Optional.of(news));
+        Optional.of(news),
+        polledAt);
   }
 }

@@ -180,7 +180,8 @@ public final class AclAdmin {
   }
 
   @SuppressWarnings("EnumOrdinal") // See Acl.
-  private static byte code(Enum<?> constant) {
+  /** The code of an ACL's type or operation in the protocol. */
+  public static byte code(Enum<?> constant) {
     return (byte) constant.ordinal();
   }
 

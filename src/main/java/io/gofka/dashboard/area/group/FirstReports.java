@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.report.ReportedGroup;
 
 /**
@@ -14,6 +15,9 @@ record FirstReports(long openedMs) {
   private static final long PATIENCE_MS = 3_000;
 
   boolean haveCome(Cluster cluster) {
+    if (cluster.gap(Gap.Part.GROUPS).isPresent()) {
+      return false;
+    }
     return cluster.nowMs() > openedMs + PATIENCE_MS
         || cluster.nodes().values().stream()
             .filter(node -> node.roles().contains(Role.BROKER))

@@ -5,6 +5,7 @@ import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.dashboard.area.node.NodeName;
 import io.gofka.dashboard.area.transaction.ShownTransaction.Coordinated;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedTransactions;
 import io.gofka.dashboard.report.ReportedTransactions.Coordinator;
@@ -94,7 +95,9 @@ final class OpenTransactions {
       leftOut += coordinator.count() - coordinator.open().size();
       cutAtMs = Math.min(cutAtMs, coordinator.cutAt().orElse(Long.MAX_VALUE));
     }
-    boolean complete = coordinators.keySet().containsAll(coordinatorIds(cluster.image()));
+    boolean complete =
+        coordinators.keySet().containsAll(coordinatorIds(cluster.image()))
+            && cluster.gap(Gap.Part.TRANSACTIONS).isEmpty();
     List<ShownTransaction> all = new ArrayList<>(open.values());
     all.addAll(confirmed(unowned, cutAtMs, complete ? State.ORPHANED : State.UNKNOWN, nowMs));
     all.sort(

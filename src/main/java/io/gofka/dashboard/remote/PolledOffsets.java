@@ -1,0 +1,175 @@
+package io.gofka.dashboard.remote;
+
+import io.gofka.client.connection.Fault;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.cluster.Gap;
+import io.gofka.protocol.message.ListOffsetsRequest;
+import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.gofka.protocol.message.ListOffsetsResponse;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The first and the end offsets of the partitions that one broker leads. A broker that leads
+ * nothing is asked, too: the answer shows that it can be reached.
+ */
+final class PolledOffsets {
+  private static final long EARLIEST = -2;
+  private static final long LATEST = -1;
+  private static final int CONSUMER = -1;
+  private static final int MS_PER_PARTITION = 2;
+  private static final long MAX_PAUSE_MS = 10_000;
+
+  /** A rate of a shorter time would mostly show how producers batch. */
+  private static final long LEAST_RATE_MS = 1_000;
+
+  /**
+   * @param end the high watermark
+   * @param recordsPerSecond empty until the end was read twice
+   */
+  record Log(long start, long end, OptionalDouble recordsPerSecond) {}
+
+  private final Source source;
+  private final int brokerId;
+  private final Poll poll;
+  private Set<TopicIdPartition> led = Set.of();
+  private Map<TopicIdPartition, Log> logs = Map.of();
+  private Optional<Gap> refused = Optional.empty();
+  private long askedAtMs;
+
+  PolledOffsets(Source source, int brokerId) {
+    this.source = source;
+    this.brokerId = brokerId;
+    this.poll = new Poll(source.clock(), "The offsets on broker " + brokerId + " are unknown.");
+  }
+
+  Poll state() {
+    return poll;
+  }
+
+  /** Returns whether the broker leads other partitions than before. */
+  boolean onLeading(Set<TopicIdPartition> partitions) {
+    if (led.equals(partitions)) {
+      return false;
+    }
+    led = partitions;
+    logs = new HashMap<>(logs);
+    logs.keySet().retainAll(led);
+    poll.hurry();
+    return true;
+  }
+
+  Future<Void> poll() {
+    long pauseMs =
+        Math.min(MAX_PAUSE_MS, Math.max(Poll.QUICK_MS, (long) led.size() * MS_PER_PARTITION));
+    return poll.every(pauseMs, this::read);
+  }
+
+  /** In the other order, a first offset could lie behind its end. */
+  private Future<Void> read() {
+    Set<TopicIdPartition> asked = led;
+    return list(asked, EARLIEST)
+        .compose(
+            starts -> {
+              long atMs = source.clock().timestampMs();
+              return list(asked, LATEST).map(ends -> onAnswers(asked, starts, ends, atMs));
+            });
+  }
+
+  private Future<ListOffsetsResponse> list(Set<TopicIdPartition> partitions, long timestamp) {
+    Map<String, ListOffsetsTopic> topics = new HashMap<>();
+    for (TopicIdPartition partition : partitions) {
+      topics
+          .computeIfAbsent(partition.topic(), name -> new ListOffsetsTopic().name(name))
+          .partitions()
+          .add(
+              new ListOffsetsPartition()
+                  .partitionIndex(partition.partition())
+                  .timestamp(timestamp));
+    }
+    return source.send(
+        brokerId,
+        new ListOffsetsRequest()
+            .replicaId(CONSUMER)
+            .timeoutMs((int) Poll.OVERDUE_MS)
+            .topics(List.copyOf(topics.values())));
+  }
+
+  private Void onAnswers(
+      Set<TopicIdPartition> asked, ListOffsetsResponse first, ListOffsetsResponse last, long atMs) {
+    SortedMap<TopicPartition, ErrorCode> errors = new TreeMap<>();
+    Map<TopicPartition, Long> starts = offsets(first, errors);
+    Map<TopicPartition, Long> ends = offsets(last, errors);
+    Map<TopicIdPartition, Log> next = new HashMap<>();
+    for (TopicIdPartition partition : asked) {
+      Long start = starts.get(partition.topicPartition());
+      Long end = ends.get(partition.topicPartition());
+      if (start != null && end != null && led.contains(partition)) {
+        next.put(partition, new Log(start, end, rate(partition, end, atMs - askedAtMs)));
+      }
+    }
+    logs = next;
+    askedAtMs = atMs;
+    refused =
+        errors.values().stream()
+            .findFirst()
+            .map(
+                error ->
+                    Gaps.of(
+                        "The offsets of " + Fault.names(errors.keySet()) + " are unknown.", error))
+            .flatMap(gap -> Gaps.partial(gap.why()));
+    return null;
+  }
+
+  private static Map<TopicPartition, Long> offsets(
+      ListOffsetsResponse answer, Map<TopicPartition, ErrorCode> errors) {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    for (var topic : answer.topics()) {
+      for (var found : topic.partitions()) {
+        TopicPartition partition = new TopicPartition(topic.name(), found.partitionIndex());
+        if (found.errorCode() != ErrorCode.NONE.code()) {
+          errors.put(partition, ErrorCode.of(found.errorCode()));
+        } else if (found.offset() < 0) {
+          errors.put(partition, ErrorCode.OFFSET_NOT_AVAILABLE);
+        } else {
+          offsets.put(partition, found.offset());
+        }
+      }
+    }
+    return offsets;
+  }
+
+  private OptionalDouble rate(TopicIdPartition partition, long end, long passedMs) {
+    Log before = logs.get(partition);
+    if (before == null || end < before.end()) {
+      return OptionalDouble.empty();
+    }
+    return passedMs < LEAST_RATE_MS
+        ? before.recordsPerSecond()
+        : OptionalDouble.of(1_000.0 * (end - before.end()) / passedMs);
+  }
+
+  /** The same object until something changes; empty without a current answer. */
+  Map<TopicIdPartition, Log> logs() {
+    return poll.gap().isPresent() ? Map.of() : logs;
+  }
+
+  /** Wall-clock time from before the ends were read; 0 until the first answer. */
+  long askedAtMs() {
+    return askedAtMs;
+  }
+
+  Optional<Gap> gap() {
+    return poll.gap().or(() -> refused);
+  }
+}

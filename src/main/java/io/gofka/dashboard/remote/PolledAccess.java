@@ -4,7 +4,6 @@ import io.gofka.common.Scram;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
-import io.gofka.metadata.image.ScramCredentialImage.Key;
 import io.gofka.platform.security.acl.PatternType;
 import io.gofka.platform.security.acl.Permission;
 import io.gofka.tools.admin.Acl;
@@ -25,7 +24,7 @@ import org.pcollections.TreePMap;
 /** The ACLs, SCRAM users and quotas. */
 record PolledAccess(
     PolledList<PMap<UUID, AclImage>> acls,
-    PolledList<PSortedMap<Key, ScramCredentialImage>> users,
+    PolledList<PSortedMap<ScramCredentialImage.Key, ScramCredentialImage>> users,
     PolledList<PSortedMap<QuotaEntity, PMap<String, Double>>> quotas) {
 
   static PolledAccess of(Source source) {
@@ -75,12 +74,13 @@ record PolledAccess(
   }
 
   /** Brokers tell no secrets, so these credentials can check no password. */
-  private static PSortedMap<Key, ScramCredentialImage> credentials(
+  private static PSortedMap<ScramCredentialImage.Key, ScramCredentialImage> credentials(
       Map<String, Map<Scram, Integer>> users) {
-    Map<Key, ScramCredentialImage> credentials = new HashMap<>();
+    Map<ScramCredentialImage.Key, ScramCredentialImage> credentials = new HashMap<>();
     for (var user : users.entrySet()) {
       for (var mechanism : user.getValue().entrySet()) {
-        Key key = new Key(user.getKey(), mechanism.getKey().code());
+        ScramCredentialImage.Key key =
+            new ScramCredentialImage.Key(user.getKey(), mechanism.getKey().code());
         credentials.put(key, new ScramCredentialImage(key, "", "", "", mechanism.getValue()));
       }
     }

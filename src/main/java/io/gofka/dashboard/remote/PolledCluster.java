@@ -200,7 +200,7 @@ public final class PolledCluster implements Cluster {
   }
 
   private boolean mayPoll() {
-    return !timers.isEmpty() && image() != ClusterImage.EMPTY;
+    return !timers.isEmpty() && image().metadataOffset() >= 0;
   }
 
   private Future<Void> pollFigures() {

@@ -66,7 +66,7 @@ final class PolledImage {
     boolean changed =
         !metadata.topics().byName().equals(image.topicsByName())
             || !metadata.brokers().equals(image.brokers());
-    if (resumed && changed && image != ClusterImage.EMPTY) {
+    if (resumed && changed && image.metadataOffset() >= 0) {
       memory.tell(
           clock.timestampMs(),
           ClusterEvent.Type.OTHER,
@@ -86,7 +86,7 @@ final class PolledImage {
         || !defaults.equals(settings.defaults())) {
       ClusterImage before = image;
       image = assemble(before.metadataOffset() + 1);
-      if (before == ClusterImage.EMPTY) {
+      if (before.metadataOffset() < 0) {
         memory.begin(image, clock.timestampMs());
       } else {
         remember();

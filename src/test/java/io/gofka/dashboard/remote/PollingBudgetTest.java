@@ -35,13 +35,13 @@ class PollingBudgetTest {
     assertEquals(Optional.empty(), kafka.get(() -> kafka.cluster.gap(Gap.Part.OFFSETS)));
     assertEquals(
         Gap.Kind.PARTIAL, kafka.get(() -> kafka.cluster.gap(Gap.Part.GROUPS)).orElseThrow().kind());
-    assertRequestsAtMost(1_000, 1_000);
+    assertRequestsAtMost(75, 10);
 
     kafka.pass(20);
 
     assertEquals(10_000, groups());
     assertEquals(Optional.empty(), kafka.get(() -> kafka.cluster.gap(Gap.Part.GROUPS)));
-    assertRequestsAtMost(1_000, 1_000);
+    assertRequestsAtMost(310, 16);
   }
 
   @Test
@@ -64,7 +64,6 @@ class PollingBudgetTest {
   /** The client repeats a Metadata request that is slow, so the bounds leave room for that. */
   private void assertRequestsAtMost(int all, int ofMetadata) {
     Map<ApiKey, Long> requests = kafka.requests();
-    System.out.println("REQ " + requests);
     assertTrue(
         requests.values().stream().mapToLong(count -> count).sum() <= all
             && requests.get(ApiKey.METADATA) <= ofMetadata,

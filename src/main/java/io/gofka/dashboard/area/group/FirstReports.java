@@ -15,7 +15,7 @@ record FirstReports(long openedMs) {
   private static final long PATIENCE_MS = 3_000;
 
   boolean haveCome(Cluster cluster) {
-    if (cluster.gap(Gap.Part.GROUPS).isPresent()) {
+    if (cluster.gap(Gap.Part.GROUPS).filter(Gap.PENDING::equals).isPresent()) {
       return false;
     }
     return cluster.nowMs() > openedMs + PATIENCE_MS

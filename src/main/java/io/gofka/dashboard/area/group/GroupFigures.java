@@ -18,13 +18,26 @@ public final class GroupFigures {
 
   /** What a list and a page of its own both show. */
   public static JsonObject of(GroupLag group) {
-    return new JsonObject()
-        .put("level", level(group))
-        .put("words", group.trend().word())
-        .put("members", group.members())
-        .put("behind", seconds(group.behindMs()))
-        .put("exact", group.exact())
-        .put("records", group.records());
+    JsonObject figures =
+        new JsonObject()
+            .put("level", level(group))
+            .put("words", group.trend().word())
+            .put("members", group.members())
+            .put("behind", seconds(group.behindMs()))
+            .put("exact", group.exact())
+            .put("records", group.records());
+    return withoutUnknown(figures, group, "behind");
+  }
+
+  /** Removes {@code records} and the field with the age, as far as they are unknown. */
+  public static JsonObject withoutUnknown(JsonObject figures, GroupLag group, String age) {
+    if (!group.knowsAge()) {
+      figures.remove(age);
+    }
+    if (!group.knowsRecords()) {
+      figures.remove("records");
+    }
+    return figures;
   }
 
   /** The same with its type, and in {@code unread} why records don't reach it. */
@@ -42,7 +55,7 @@ public final class GroupFigures {
     return switch (group.trend()) {
       case KEEPING_UP -> "ok";
       case FALLING_BEHIND, BEHIND -> "warn";
-      case NO_MEMBERS, REBALANCING, CATCHING_UP -> "info";
+      case NO_MEMBERS, REBALANCING, CATCHING_UP, UNKNOWN -> "info";
     };
   }
 

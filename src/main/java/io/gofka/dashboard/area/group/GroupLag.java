@@ -33,7 +33,18 @@ public record GroupLag(
     boolean exact,
     Trend trend,
     Optional<GroupTrouble> trouble,
-    SortedMap<TopicPartition, PartitionLag> partitions) {
+    SortedMap<TopicPartition, PartitionLag> partitions,
+    Known known) {
+
+  /** What a polled cluster has told. A node estimates what it lacks. */
+  public enum Known {
+    RECORDS_AND_AGE,
+    /** The time of a waiting record is unknown. */
+    RECORDS,
+    /** The end of a partition is unknown, so both figures are too small. */
+    NOTHING
+  }
+
   /** Where it is going. */
   public enum Trend {
     NO_MEMBERS("no members"),
@@ -43,7 +54,9 @@ public record GroupLag(
     CATCHING_UP("catching up"),
     /** Neither better nor worse. */
     BEHIND("behind"),
-    FALLING_BEHIND("falling behind");
+    FALLING_BEHIND("falling behind"),
+    /** See {@link Known}. */
+    UNKNOWN("lag unknown");
 
     private final String word;
 
@@ -75,6 +88,14 @@ public record GroupLag(
 
   public GroupLag {
     partitions = Collections.unmodifiableSortedMap(new TreeMap<>(partitions));
+  }
+
+  public boolean knowsRecords() {
+    return known != Known.NOTHING;
+  }
+
+  public boolean knowsAge() {
+    return known == Known.RECORDS_AND_AGE;
   }
 
   /** Whether it has lost its members while records arrive, or has a partition without an owner. */

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedGroup;
@@ -29,6 +30,9 @@ public final class GroupLags {
 
   private static final int MAX_POSITIONS = 5_000;
 
+  /** A polled cluster tells the ends of its logs at least this often. */
+  private static final long POLLED_GAP_MS = 12_000;
+
   private static final Comparator<GroupLag> WORST_FIRST =
       Comparator.comparing(
               (GroupLag group) -> group.trouble().orElse(null),
@@ -41,7 +45,8 @@ public final class GroupLags {
 
   private final Cluster cluster;
   private final RecordTimes times;
-  private final LogEnds ends = new LogEnds();
+  private final boolean polled;
+  private final LogEnds ends;
   private final Map<String, TrackedGroup> groups = new HashMap<>();
   private List<TrackedGroup> turns = List.of();
   private int next;
@@ -51,6 +56,8 @@ public final class GroupLags {
   public GroupLags(Cluster cluster) {
     this.cluster = cluster;
     this.times = new RecordTimes(cluster);
+    this.polled = cluster.gap(Gap.Part.INTERNALS).isPresent();
+    this.ends = polled ? new LogEnds(POLLED_GAP_MS) : new LogEnds();
   }
 
   /**
@@ -102,8 +109,12 @@ public final class GroupLags {
     if (nowMs >= refreshedMs && nowMs < refreshedMs + pauseMs) {
       return;
     }
+    long beforeMs = refreshedMs;
     refreshedMs = nowMs;
     takeReports();
+    if (polled) {
+      calculatePolledSince(beforeMs, nowMs);
+    }
     calculateSome(nowMs);
     times.ask();
     worstFirst = turns.stream().flatMap(group -> group.lag().stream()).sorted(WORST_FIRST).toList();
@@ -134,6 +145,19 @@ public final class GroupLags {
     ends.retain(read);
   }
 
+  /** The polls bound the number of these groups. Each remembered end may save fetching a record. */
+  private void calculatePolledSince(long beforeMs, long nowMs) {
+    LeaderReports leaders = new LeaderReports(cluster);
+    for (TopicPartition partition : ends.partitions()) {
+      leaders.log(partition).ifPresent(log -> ends.onSeen(partition, log.end(), log.seenMs()));
+    }
+    for (TrackedGroup group : turns) {
+      if (group.lag().isEmpty() || group.report().polledAt().orElse(0L) >= beforeMs) {
+        calculate(group, leaders, nowMs);
+      }
+    }
+  }
+
   /** Goes on where the last call ended. */
   private void calculateSome(long nowMs) {
     LeaderReports leaders = new LeaderReports(cluster);
@@ -141,16 +165,21 @@ public final class GroupLags {
     for (int i = 0; i < turns.size() && positions < MAX_POSITIONS; i++) {
       next = (next + 1) % turns.size();
       TrackedGroup group = turns.get(next);
-      group.calculate(leaders, ends, nowMs);
+      calculate(group, leaders, nowMs);
       positions += group.positions().size() + 1;
-      // The times of its records tell whether they arrived after its members had left.
-      boolean leftLately =
-          group.report().emptySince().filter(ms -> nowMs - ms < GroupTrouble.QUIET_MS).isPresent();
-      BiConsumer<String, GroupPosition> want = leftLately ? times::wantFirst : times::want;
-      for (GroupPosition position : group.positions()) {
-        if (position.mustAsk()) {
-          leaders.log(position.partition()).ifPresent(log -> want.accept(log.leader(), position));
-        }
+    }
+  }
+
+  private void calculate(TrackedGroup group, LeaderReports leaders, long nowMs) {
+    group.calculate(leaders, ends, nowMs);
+    // The times of its records tell whether they arrived after its members had left.
+    boolean leftLately =
+        group.report().emptySince().filter(ms -> nowMs - ms < GroupTrouble.QUIET_MS).isPresent();
+    boolean isOpen = group.report().who().isPresent();
+    BiConsumer<String, GroupPosition> want = leftLately || isOpen ? times::wantFirst : times::want;
+    for (GroupPosition position : group.positions()) {
+      if (position.mustAsk()) {
+        leaders.log(position.partition()).ifPresent(log -> want.accept(log.leader(), position));
       }
     }
   }

@@ -64,6 +64,9 @@ public record GroupTrouble(Kind kind, long sinceMs, String detail) {
                   new GroupTrouble(
                       unowned.count() > 0 ? Kind.UNOWNED : Kind.MISSING_TOPIC, 0, unowned.text()));
     }
+    if (report.polledAt().isPresent() && report.emptySince().isEmpty()) {
+      return Optional.empty(); // Nobody knows when its members left, or whether it still commits.
+    }
     boolean neverHadMembers = report.protocol().isEmpty();
     if (neverHadMembers || nowMs - arrivedMs > QUIET_MS || ONE_OFF.matcher(group).matches()) {
       return Optional.empty();

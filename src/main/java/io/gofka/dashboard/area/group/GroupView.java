@@ -130,6 +130,13 @@ final class GroupView implements View {
   private SortedSet<TopicPartition> partitions(GroupLag group, Members members) {
     SortedSet<TopicPartition> all = new TreeSet<>(group.partitions().keySet());
     all.addAll(members.assigned());
+    if (!group.knowsRecords()) {
+      lags.report(name)
+          .positions()
+          .forEach(
+              (topic, positions) ->
+                  positions.keySet().forEach(number -> all.add(new TopicPartition(topic, number))));
+    }
     if (group.members() > 0 && group.leavesRecordsUnread()) {
       for (String topic : topics(all)) {
         int count = cluster.image().topic(topic).map(known -> known.partitions().size()).orElse(0);
@@ -160,7 +167,7 @@ final class GroupView implements View {
     return partitions.stream().map(TopicPartition::topic).distinct().toList();
   }
 
-  private static JsonObject row(
+  private JsonObject row(
       TopicPartition partition, GroupLag group, Members members, LeaderReports leaders) {
     JsonObject row =
         new JsonObject()
@@ -176,6 +183,12 @@ final class GroupView implements View {
                     .put("behind", GroupFigures.seconds(lag.behindMs()))
                     .put("exact", lag.exact()),
             () -> leaders.log(partition).ifPresent(log -> row.put("end", log.end())));
+    if (!group.knowsAge() && !row.getBoolean("exact", false)) {
+      row.remove("behind");
+      Optional.ofNullable(lags.report(name).positions().get(partition.topic()))
+          .map(positions -> positions.get(partition.partition()))
+          .ifPresent(committed -> row.put("offset", committed.offset()));
+    }
     return row;
   }
 

@@ -121,6 +121,10 @@ final class LogEnds {
     return before.untilMs + Math.round(share * (after.fromMs - before.untilMs));
   }
 
+  Set<TopicPartition> partitions() {
+    return Set.copyOf(ends.keySet());
+  }
+
   void remove(TopicPartition partition) {
     Deque<End> known = ends.remove(partition);
     size -= known == null ? 0 : known.size();

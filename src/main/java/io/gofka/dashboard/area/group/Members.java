@@ -48,7 +48,10 @@ final class Members {
             .sorted(Comparator.comparingLong(Member::behindMs).reversed())
             .limit(MAX_SHOWN)
             .toList();
-    all.forEach(member -> members.shown.put(member.id, shown(member)));
+    all.forEach(
+        member ->
+            members.shown.put(
+                member.id, GroupFigures.withoutUnknown(shown(member), group, "behind")));
     return members;
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ final class RecordTimes {
 
   static final long PAUSE_MS = 500;
   private static final long PAUSE_AFTER_FAILURE_MS = 10_000;
+
+  /** From a polled cluster, a whole batch comes over the network for each record. */
+  private static final long PAUSE_PER_FETCHED_MS = 100;
 
   private final Cluster cluster;
   private final Map<String, Set<GroupPosition>> wanted = new HashMap<>();
@@ -103,7 +107,8 @@ final class RecordTimes {
         .ask(leader, CALL, new JsonObject().put("records", String.join(",", records)))
         .onComplete(
             answer -> {
-              pause(leader, PAUSE_MS);
+              long fetched = cluster.gap(Gap.Part.INTERNALS).isPresent() ? records.size() : 0;
+              pause(leader, PAUSE_MS + fetched * PAUSE_PER_FETCHED_MS);
               questions.forEach(question -> answer(question, answer));
             },
             refused -> pause(leader, PAUSE_AFTER_FAILURE_MS)); // It may be gone; others take over.

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.area.group.GroupLag.Known;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
 import io.gofka.dashboard.report.LeaderReports;
@@ -76,6 +77,10 @@ final class TrackedGroup {
   void calculate(LeaderReports leaders, LogEnds ends, long nowMs) {
     SortedMap<TopicPartition, PartitionLag> lags = new TreeMap<>();
     firstMs = firstMs == 0 ? nowMs : firstMs;
+    // The offsets of a polled group were true when they were read, and may have moved on since.
+    boolean polled = report.polledAt().isPresent();
+    long readMs = report.polledAt().orElse(nowMs);
+    boolean complete = true;
     boolean exact = true;
     long records = 0;
     long behindMs = 0;
@@ -88,8 +93,10 @@ final class TrackedGroup {
       Optional<LogState> log = leaders.log(partition);
       log.ifPresent(state -> ends.onSeen(partition, state.end(), state.seenMs()));
       PartitionLag one =
-          log.map(state -> position.lag(state, ends, nowMs)).orElse(known.get(partition));
+          log.map(state -> position.lag(state, ends, readMs))
+              .orElse(polled ? null : known.get(partition));
       if (one == null) {
+        complete = false;
         exact = false; // There is no leader that could tell.
         continue;
       }
@@ -100,15 +107,14 @@ final class TrackedGroup {
       arrivedMs = Math.max(arrivedMs, one.records() > 0 ? position.arrivedMs() : 0);
     }
     known = lags;
-    if (exact || nowMs > firstMs + GUESS_MS) {
+    if (exact || (!polled && nowMs > firstMs + GUESS_MS)) {
       history.add(behindMs, nowMs);
     }
+    Known told =
+        exact || !polled ? Known.RECORDS_AND_AGE : complete ? Known.RECORDS : Known.NOTHING;
     String state = report.state();
     int members = report.members();
-    Trend trend =
-        state.equals(EMPTY) || members == 0
-            ? Trend.NO_MEMBERS
-            : state.equals(STABLE) ? history.trend(behindMs) : Trend.REBALANCING;
+
     lag =
         Optional.of(
             new GroupLag(
@@ -121,8 +127,19 @@ final class TrackedGroup {
                 history.steadyMs(behindMs),
                 rate.perSecond(),
                 exact,
-                trend,
+                trend(told, behindMs),
                 GroupTrouble.of(name, report, arrivedMs, nowMs),
-                lags));
+                lags,
+                told));
+  }
+
+  private Trend trend(Known told, long behindMs) {
+    if (report.state().equals(EMPTY) || report.members() == 0) {
+      return Trend.NO_MEMBERS;
+    }
+    if (!report.state().equals(STABLE)) {
+      return Trend.REBALANCING;
+    }
+    return told == Known.RECORDS_AND_AGE ? history.trend(behindMs) : Trend.UNKNOWN;
   }
 }

@@ -54,8 +54,7 @@ record BehindGroups(List<GroupLag> groups) {
   JsonObject show() {
     JsonObject shown = new JsonObject();
     for (GroupLag group : groups) {
-      shown.put(
-          Integer.toString(shown.size()),
+      JsonObject row =
           new JsonObject()
               .put("group", group.group())
               .put("behindMs", group.steadyMs())
@@ -66,7 +65,9 @@ record BehindGroups(List<GroupLag> groups) {
                   group
                       .trouble()
                       .map(trouble -> trouble.kind().words())
-                      .orElse(group.trend().word())));
+                      .orElse(group.trend().word()));
+      shown.put(
+          Integer.toString(shown.size()), GroupFigures.withoutUnknown(row, group, "behindMs"));
     }
     return shown;
   }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
@@ -58,7 +59,7 @@ final class TopicUse {
     Map<String, Object> worst = new LinkedHashMap<>();
     for (GroupLag group : lags.readersOf(topic)) {
       if (worst.size() < MAX_SHOWN && caller.seesGroup(group.group())) {
-        worst.put(group.group(), behind(group));
+        worst.put(group.group(), GroupFigures.withoutUnknown(behind(group), group, "seconds"));
       }
     }
     return new JsonObject(worst);

@@ -66,7 +66,7 @@ export class GroupMove {
   async #ask() {
     const number = ++this.#asked;
     this.#refused = '';
-    if (this.#to === 'end') return; // That is what it is behind.
+    if (this.#to === 'end' && this.#state?.records !== undefined) return; // That is what it is behind.
     try {
       const plan = await call('group.plan', this.#request());
       if (number === this.#asked) this.#plan = plan;
@@ -97,7 +97,7 @@ export class GroupMove {
 
   panel() {
     const { group, members, records, reads } = this.#state;
-    const plan = this.#to === 'end' ? { again: 0, skipped: records, reads } : this.#plan;
+    const plan = this.#to === 'end' && records !== undefined ? { again: 0, skipped: records, reads } : this.#plan;
     const [what, rest] = plan ? effect(brief(group), plan) : ['…', ''];
     return html`<section class="panel"><header><h2>Move the group</h2>${this.#state.topics.length > 1 ? html`<span class="quiet small">in all ${count(this.#state.topics.length)} topics</span>` : nothing}</header><div class="pad reset">
       <span class="seg fill" role="group" aria-label="Where to">${places.map(([to, text]) => html`<button type="button" aria-pressed=${to === this.#to} @click=${() => this.#choosePlace(to)}>${text}</button>`)}</span>

@@ -21,7 +21,7 @@ export function reachOf(ages) {
 export const axis = (reach = DAY, few) => html`<div class="axis" role="img" aria-label="Time axis">${marks.filter(([age]) => age <= reach && (!few || few.includes(age))).map(([age, name]) => html`<span ${css({ '--x': place(age, reach).toFixed(4) })}>${name}</span>`)}</div>`;
 
 /** How far behind, as a line from now on. */
-export const stretch = (kind, seconds, reach) => html`<div class="lol ${kind}" ${css({ '--x': place(seconds, reach).toFixed(4) })}></div>`;
+export const stretch = (kind, seconds, reach) => (seconds === undefined ? html`<span class="small">not known</span>` : html`<div class="lol ${kind}" ${css({ '--x': place(seconds, reach).toFixed(4) })}></div>`);
 
 /** 42 s, or “about 42 s” while that is an estimate. */
 export const late = ({ behind, exact }) => (behind === undefined ? '–' : `${exact === false && behind ? '≈\u00a0' : ''}${span(behind)}`);
@@ -42,12 +42,14 @@ const waiting = ({ records }) => `${records > 1 ? 'Up to ' : ''}${plural(records
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
   const name = brief(group.group);
+  if (group.records === undefined) return [`The lag of ${name} is not known.`, 'No leader has told where some of its partitions end.'];
   if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${waiting(group)}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
     return [`${name} ${group.state === 'NotReady' ? 'is not ready' : 'does not read all that it subscribes to'}.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
   }
   if (group.state === 'NotReady') return [`${name} is not ready.`, 'Its tasks are assigned when all topics of its topology exist.'];
+  if (group.behind === undefined) return [`${name} is ${plural(group.records, 'offset')} behind.`, 'The age of its oldest unread record is not known.'];
   const behind = `${name} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;
   const reads = group.reads ? `It advances by ${plural(group.reads, 'offset')} a second` : '';
   switch (group.words) {

@@ -156,7 +156,7 @@ export function open(main, { query }) {
       <div class="axis">${[[0, 'now'], [1, '1 s'], [60, '1 min']].map(([seconds, text]) => html`<span ${css({ '--x': ageToX(seconds) })}>${text}</span>`)}</div>
       <div class="thin">${Object.entries(topic.partitions).map(([index, led]) => html`<div data-p=${index % 6}><span class="pn">${index}</span><i class=${led ? '' : 'lost'} title=${led ? 'has a leader' : 'has no leader'}></i></div>`)}
         <div class="under">${topic.groups.map(([name, behind]) => html`<i class="flag" title="${name}, ${span(behind / 1000)} behind" ${css({ '--x': ageToX(behind / 1000).toFixed(3) })}>${name[0].toUpperCase()}</i>`)}</div></div>
-      <p class="small quiet">${topic.more ? `${plural(topic.more, 'more partition')}. ` : ''}${topic.groups.length ? `${topic.groups.map(([name, behind]) => `${name} ${span(behind / 1000)}`).join(' · ')} behind` : gap('groups') ? 'Its readers are not known.' : 'Nobody reads it.'}</p></div>`;
+      <p class="small quiet">${topic.more ? `${plural(topic.more, 'more partition')}. ` : ''}${topic.groups.length ? `${topic.groups.map(([name, behind]) => `${name} ${behind < 0 ? 'an unknown time' : span(behind / 1000)}`).join(' · ')} behind` : gap('groups') ? 'Its readers are not known.' : 'Nobody reads it.'}</p></div>`;
   }
 
   function row(event, current) {

@@ -114,7 +114,7 @@ export function open(main, place) {
 
   const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td class="clip" title=${one.name}><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${one.unread ? stateWord('warn', one.unread) : stateWord(one.level, one.words)}</td>
     <td class="num">${count(one.members)}</td><td class="num t">${late(one)}</td><td class="ax">${stretch(one.level === 'warn' ? 'warn' : one.members ? 'ok' : 'info', one.behind)}</td>
-    <td class="num">${short(one.records)}</td><td>${spark(one.line)}</td></tr>`;
+    <td class="num">${one.records === undefined ? '–' : short(one.records)}</td><td>${spark(one.line)}</td></tr>`;
 
   const pages = (state, rows, all, name, label) => html`<nav class="bar pad" aria-label=${label}>
     <span class="quiet">${count((state.page - 1) * rows + 1)} to ${count(Math.min(state.page * rows, all))} of ${count(all)}</span>
@@ -138,7 +138,7 @@ export function open(main, place) {
     return html`<div class="plags counted">${rows.length ? axis(reach, few) : html`<p class="quiet">${group.partitions ? 'No partition is like this.' : shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
         ${rows.map((one, i) => html`${several && one.topic !== rows[i - 1]?.topic ? html`<h3 class="small">${topicLink(one.topic)}</h3>` : nothing}<div class="plag">${partition(one.partition)}<span class="small" title=${one.member}>${one.member || noOwner(group)}</span>
           ${one.offset === undefined ? html`<span class="small">nothing ${shares() ? 'read' : 'committed'} yet</span>` : stretch(!one.member ? (group.unread ? 'warn' : 'info') : one.behind > 20 ? 'warn' : 'ok', one.behind, reach)}
-          <span class="num small" title=${one.offset === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.offset === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
+          <span class="num small" title=${one.records === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.records === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
   }
 
   const shares = () => group.type === 'share';
@@ -150,7 +150,7 @@ export function open(main, place) {
   function members() {
     const who = Object.entries(group.who);
     if (!group.members) return nothing;
-    return html`<section class="panel"><header><h2>${plural(group.members, 'member')}</h2></header><ul class="rows who">${repeat(who, ([id]) => id, ([id, one]) => html`<li title=${id}><b>${one.name}</b><span class="t">${span(one.behind)}</span>
+    return html`<section class="panel"><header><h2>${plural(group.members, 'member')}</h2></header><ul class="rows who">${repeat(who, ([id]) => id, ([id, one]) => html`<li title=${id}><b>${one.name}</b><span class="t">${late(one)}</span>
       <span class="small">${one.client === one.name ? '' : `${one.client} `}from ${one.host}</span><span class="small">${plural(one.partitions, 'partition')}</span>
       ${one.has || one.target || one.epoch ? html`<span class="small work">${work(one)}</span>` : nothing}${removal(id, one)}</li>`)}
       ${group.members > who.length && who.length ? html`<li class="small">and ${count(group.members - who.length)} more</li>` : nothing}</ul></section>`;

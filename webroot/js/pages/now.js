@@ -14,8 +14,8 @@ import { traffic } from '../now/traffic.js';
 
 export const title = 'Now';
 
-const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b title=${group.group}>${group.group}</b><span class="t">${span(group.behindMs / 1000)}</span>
-  ${state(group.level, group.word)}<span class="small">${plural(group.records, 'offset')}</span></a></li>`;
+const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b title=${group.group}>${group.group}</b><span class="t">${group.behindMs === undefined ? '–' : span(group.behindMs / 1000)}</span>
+  ${state(group.level, group.word)}<span class="small">${group.records === undefined ? '' : plural(group.records, 'offset')}</span></a></li>`;
 
 export function open(main, { query }) {
   const steadyGroups = new SteadyRows(), steadyEvents = new SteadyRows();

@@ -179,8 +179,8 @@ public final class AclAdmin {
         .permissionType(acl.allows() ? ALLOW : DENY);
   }
 
-  @SuppressWarnings("EnumOrdinal") // See Acl.
   /** The code of an ACL's type or operation in the protocol. */
+  @SuppressWarnings("EnumOrdinal") // See Acl.
   public static byte code(Enum<?> constant) {
     return (byte) constant.ordinal();
   }

@@ -45,7 +45,7 @@ class PolledClusterTest {
     kafka.watch();
     assertGap(Kind.PENDING, Part.RATES, "not answered yet");
 
-    kafka.end += 50;
+    kafka.end.addAndGet(50);
     kafka.pass(2);
 
     assertEquals(Optional.empty(), gap(Part.RATES));

@@ -38,8 +38,8 @@ class PolledLagTest {
     kafka.watch();
 
     for (int second = 0; second < 8; second++) {
-      kafka.end += 1_000;
-      kafka.committed = kafka.end;
+      kafka.end.addAndGet(1_000);
+      kafka.committed = kafka.end.get();
       kafka.pass(1);
       assertEquals(
           List.of(0L), kafka.get(lags::all).stream().map(GroupLag::records).distinct().toList());
@@ -96,7 +96,7 @@ class PolledLagTest {
 
     for (int second = 0; second < 14; second++) {
       lag();
-      kafka.end += 10;
+      kafka.end.addAndGet(10);
       kafka.pass(1);
     }
 

@@ -54,7 +54,7 @@ final class ScriptedKafka implements Clock {
   /** The errors with which APIs answer. */
   final Map<ApiKey, ErrorCode> errors = new ConcurrentHashMap<>();
 
-  volatile long end = 100;
+  final AtomicLong end = new AtomicLong(100);
   volatile long committed = 100;
   volatile boolean withMembers = true;
   volatile String retentionMs = "1000";
@@ -179,7 +179,7 @@ final class ScriptedKafka implements Clock {
                 new ListOffsetsResponse.ListOffsetsPartitionResponse()
                     .partitionIndex(asked.partitionIndex())
                     .errorCode(asked.timestamp() < 0 ? error : ErrorCode.KAFKA_STORAGE_ERROR.code())
-                    .offset(asked.timestamp() == -1 ? end : 0));
+                    .offset(asked.timestamp() == -1 ? end.get() : 0));
       }
       answer.topics().add(found);
     }

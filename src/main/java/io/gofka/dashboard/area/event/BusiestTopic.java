@@ -25,7 +25,7 @@ final class BusiestTopic {
 
   /**
    * @return {@code {topic, records, partitions: {index: has a leader}, more, groups: [[name,
-   *     behindMs]]}}; empty without topics
+   *     behindMs]]}}, with -1 for an unknown age; empty without topics
    */
   static JsonObject of(Cluster cluster, GroupLags lags) {
     Map<String, Double> rates = new HashMap<>();
@@ -63,7 +63,7 @@ final class BusiestTopic {
     }
     JsonArray groups = new JsonArray();
     for (GroupLag group : lags.readersOf(topic.name()).stream().limit(MOST_GROUPS).toList()) {
-      groups.add(new JsonArray().add(group.group()).add(group.behindMs()));
+      groups.add(new JsonArray().add(group.group()).add(group.knowsAge() ? group.behindMs() : -1));
     }
     return new JsonObject()
         .put("topic", topic.name())

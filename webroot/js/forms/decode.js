@@ -18,7 +18,7 @@ const SOURCES = [
   ['none', 'No schema'],
 ];
 
-const input = (name, hint) => html`<input name=${name} placeholder=${hint} autocomplete="off" spellcheck="false" />`;
+const input = (name, hint, value = '') => html`<input name=${name} placeholder=${hint} value=${value} autocomplete="off" spellcheck="false" />`;
 
 /** Unlike File.text(), a FileReader follows a byte order mark. */
 function read(file) {
@@ -76,16 +76,17 @@ export function open({ topic }) {
   const query = Object.fromEntries(new URLSearchParams(location.search));
   const first = query.valueSubject ? 'subject' : 'file';
   const subjectFields = part =>
-    two(field('Subject', input('subject', `${topic}-${part}`)), field('Version', input('version', 'latest')));
+    two(field('Subject', input('subject', `${topic}-${part}`, query[`${part}Subject`])), field('Version', input('version', 'latest', query[`${part}Version`])));
 
   openForm({
     title: 'Choose a schema',
+    onlyReads: true,
     fields: ({ part = 'value', source = first }) => [
       choice('part', 'Read', PARTS, 'value'),
       choice('source', 'By', SOURCES, first),
       source === 'file' ? fileFields() : nothing,
       source === 'subject' ? subjectFields(part) : nothing,
-      source === 'none' ? nothing : field('Message', input('message', 'if the schema has several')),
+      source === 'none' ? nothing : field('Message', input('message', 'if the schema has several', query[`${part}Message`])),
     ],
     say: ({ part = 'value', source, main }) => ({
       go: source === 'none' ? `Show ${part}s as they are` : `Show ${part}s by this schema`,

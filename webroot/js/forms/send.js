@@ -41,7 +41,7 @@ export function open(query) {
       return {
         bad, failed, go: running ? 'Stop sending' : again ? `Send ${values.rate || ''} a second` : values.topic ? `Send to ${values.topic}` : 'Send',
         text: sent ? html`<b>${running || sent.number > 1 ? `${plural(sent.number, 'record')} written${running ? `, ${running.rate} a second` : ''}.` : `Written after ${sent.ms} ms.`}</b><br>${running || sent.number > 1 ? 'Last: ' : ''}<a href=${linkTo(sent)} @click=${closeForm}>${sent.topic}-${sent.partition}, offset ${count(sent.offset)}</a>`
-          : html`<b>${where(values)}</b><br><span class="quiet">${again ? 'It sends until it is done, you stop it, or you close this form. ' : ''}${values.placeholders ? html`<code>{n}</code> in key and value counts up.` : 'Key and value are sent as you wrote them.'}</span>`,
+          : html`<b>${where(values)}</b><br><span class="quiet">${again ? 'It sends until it is done, you stop it, or you close this form. ' : ''}<code>{n}</code> ${values.placeholders ? 'in key and value counts up' : 'stays as it is'}.</span>`,
       };
     },
     async send(values) {

@@ -7,17 +7,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.StringValue;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -456,5 +465,51 @@ class CommandLineIT {
     assertTrue(consumed.startsWith("5,000 records in "), consumed);
     String latency = shell.out("gofka perf latency -n 50 " + topic);
     assertTrue(latency.matches("(?s)50 records in .*\nlatency: average .* ms\n"), latency);
+  }
+
+  @Test
+  void keySentOverHttpIsFoundInEveryPartitionAndReadByAProtoFile() throws Exception {
+    String topic = topic("plain");
+    JsonArray records =
+        JsonArray.of(
+            plain("a", 0, StringValue.of("zero")),
+            plain("a", 1, StringValue.of("one")),
+            plain("ab", 1, StringValue.of("other")),
+            plain("a", 2, Int32Value.of(7)));
+    var request =
+        HttpRequest.newBuilder(
+                URI.create(FIXTURE.broker().httpAddress() + "/api/rest-proxy/topics/" + topic))
+            .header("Content-Type", "application/vnd.kafka.binary.v2+json")
+            .POST(HttpRequest.BodyPublishers.ofString(JsonObject.of("records", records).encode()));
+    assertEquals(
+        200,
+        HttpClient.newHttpClient()
+            .send(request.build(), HttpResponse.BodyHandlers.discarding())
+            .statusCode());
+
+    var run =
+        shell.run(
+            """
+            mkdir -p protos/shop
+            echo 'syntax="proto3"; message Tag {}' > protos/shop/tag.proto
+            echo 'syntax="proto3"; import "shop/tag.proto"; message Note { string text = 1; Tag tag = 2; }' > protos/shop/note.proto
+            gofka consume %s --key a --value-schema-file protos/shop/note.proto
+            """
+                .formatted(topic));
+
+    assertEquals(
+        List.of("CAc=", "{\"text\":\"one\"}", "{\"text\":\"zero\"}"), sorted(run.out()), run.err());
+    assertTrue(run.err().contains("-2@0 doesn't fit protos/shop/note.proto"), run.err());
+  }
+
+  private static JsonObject plain(String key, int partition, MessageLite value) {
+    Base64.Encoder base64 = Base64.getEncoder();
+    return JsonObject.of(
+        "key",
+        base64.encodeToString(KafkaClients.bytes(key)),
+        "value",
+        base64.encodeToString(value.toByteArray()),
+        "partition",
+        partition);
   }
 }

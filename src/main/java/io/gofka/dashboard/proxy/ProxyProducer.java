@@ -159,7 +159,7 @@ public final class ProxyProducer {
     }
   }
 
-  static JsonObject answer(List<Future<SentRecord>> sent) {
+  private static JsonObject answer(List<Future<SentRecord>> sent) {
     return JsonObject.of(
             "offsets", new JsonArray(sent.stream().map(ProxyProducer::outcome).toList()))
         .putNull("key_schema_id")

@@ -31,7 +31,7 @@ class HttpApiPageTest {
       # HTTP API
 
       Every node serves this API below `/api/v1`, on the port of the [dashboard](dashboard.md). This page is generated from the code;
-      `/api/v1/openapi.json` describes the API in OpenAPI 3.1. The [schema registry](schemas.md#rest-api) and the
+      `/api/v1/openapi.json` describes the API in OpenAPI 3.1. The [schema registry](schemas.md#rest-api), the [REST Proxy](dashboard.md#send-from-a-program) and the
       [health checks](monitoring.md#health) have their own routes.
 
       ```sh

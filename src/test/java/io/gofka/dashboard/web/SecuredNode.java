@@ -42,6 +42,10 @@ public final class SecuredNode implements AutoCloseable {
     }
   }
 
+  TestNode node() {
+    return node;
+  }
+
   public URI page() {
     return node.running().page().orElseThrow();
   }

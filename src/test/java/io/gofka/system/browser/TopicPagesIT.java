@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.StringValue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -303,5 +305,48 @@ class TopicPagesIT {
     CommandLineCalls calls = new CommandLineCalls();
     assertEquals(exitCode, calls.run(List.of(line.split(" ", -1))), calls.err::toString);
     return calls.out.toString();
+  }
+
+  @Test
+  void recordsWithoutASchemaIdAreSearchedByFiles() throws Exception {
+    gofka(0, "topics create notes -b " + NODE.bootstrap());
+    try (var producer =
+        new KafkaProducer<>(
+            Map.<String, Object>of("bootstrap.servers", NODE.bootstrap()),
+            new StringSerializer(),
+            new ByteArraySerializer())) {
+      for (String text : List.of("early", "late")) {
+        producer.send(new ProducerRecord<>("notes", StringValue.of(text).toByteArray())).get();
+      }
+    }
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/notes/messages#send?topic=notes");
+    BROWSER.see("{n} stays as it is.");
+    BROWSER.type("Value", "You have {n} messages");
+    BROWSER.click(Kind.BUTTON, "Send to notes");
+    BROWSER.see("Written after");
+    BROWSER.click(Kind.BUTTON, "Close");
+
+    BROWSER.click(Kind.BUTTON, "Choose a schema");
+    BROWSER.see("Nothing is registered");
+    BROWSER.run(
+        """
+        const chosen = new DataTransfer(), input = document.querySelector('dialog [type=file]');
+        chosen.items.add(new File(['message Tag {}'], 'tag.proto'));
+        chosen.items.add(new File(['import "shop/tag.proto"; message Box {} message Note { optional string text = 1; optional Tag tag = 2; }'], 'note.proto'));
+        input.files = chosen.files;
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+        """);
+    BROWSER.type("Main file", "note.proto");
+    BROWSER.click(Kind.BUTTON, "Show values by this schema");
+    BROWSER.see("The schema has the messages Box, Note.");
+    BROWSER.type("Message", "Note");
+    BROWSER.click(Kind.BUTTON, "Show values by this schema");
+    BROWSER.see("note.proto, doesn't fit: You have {n} messages");
+    BROWSER.type("Filter", "value.text = late");
+    BROWSER.click(Kind.BUTTON, "Search");
+    BROWSER.see("1 record found");
+    BROWSER.see("(chosen, Note)");
+    BROWSER.see("Records that don’t fit the chosen schema");
+    gofka(0, "topics delete notes --yes -b " + NODE.bootstrap());
   }
 }

@@ -18,7 +18,8 @@ const SOURCES = [
   ['none', 'No schema'],
 ];
 
-const input = (name, hint, value = '') => html`<input name=${name} placeholder=${hint} value=${value} autocomplete="off" spellcheck="false" />`;
+const input = (name, hint, value = '') =>
+  html`<input name=${name} placeholder=${hint} value=${value} autocomplete="off" spellcheck="false" />`;
 
 /** Unlike File.text(), a FileReader follows a byte order mark. */
 function read(file) {
@@ -76,7 +77,10 @@ export function open({ topic }) {
   const query = Object.fromEntries(new URLSearchParams(location.search));
   const first = query.valueSubject ? 'subject' : 'file';
   const subjectFields = part =>
-    two(field('Subject', input('subject', `${topic}-${part}`, query[`${part}Subject`])), field('Version', input('version', 'latest', query[`${part}Version`])));
+    two(
+      field('Subject', input('subject', `${topic}-${part}`, query[`${part}Subject`])),
+      field('Version', input('version', 'latest', query[`${part}Version`])),
+    );
 
   openForm({
     title: 'Choose a schema',
@@ -86,7 +90,9 @@ export function open({ topic }) {
       choice('source', 'By', SOURCES, first),
       source === 'file' ? fileFields() : nothing,
       source === 'subject' ? subjectFields(part) : nothing,
-      source === 'none' ? nothing : field('Message', input('message', 'if the schema has several', query[`${part}Message`])),
+      source === 'none'
+        ? nothing
+        : field('Message', input('message', 'if the schema has several', query[`${part}Message`])),
     ],
     say: ({ part = 'value', source, main }) => ({
       go: source === 'none' ? `Show ${part}s as they are` : `Show ${part}s by this schema`,

@@ -6,6 +6,7 @@ import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Relay;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.dashboard.call.Caller;
@@ -19,7 +20,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +36,13 @@ final class ClientsShell {
   /** Beyond this, the client that was used longest ago is closed. */
   private static final int MAX_CLIENTS = 64;
 
+  private static final int MAX_PRODUCERS = 256;
+
+  /**
+   * Only the client remembers a throttle time, so a new client in its place would evade the quota.
+   */
+  private static final long PRODUCER_IDLE_MS = 180_000;
+
   /** A response must fit into one message between nodes. */
   private static final Map<String, Integer> RELAYED = Map.of("fetch.max.bytes", 4 * 1024 * 1024);
 
@@ -48,37 +55,44 @@ final class ClientsShell {
 
   private final Context loop;
   private final ClusterShell cluster;
-  private final Map<String, Gofka> byCaller = new LinkedHashMap<>();
+  private final RecentClients<Gofka> clients;
+
+  private ClientsShell(Context loop, ClusterShell cluster, int maxClients, long minIdleMs) {
+    this.loop = loop;
+    this.cluster = cluster;
+    this.clients = new RecentClients<>(maxClients, minIdleMs, Gofka::close);
+  }
 
   /**
    * @param loop of the HTTP server
    */
-  ClientsShell(Context loop, ClusterShell cluster) {
-    this.loop = loop;
-    this.cluster = cluster;
+  static ClientsShell forPages(Context loop, ClusterShell cluster) {
+    return new ClientsShell(loop, cluster, MAX_CLIENTS, 0);
   }
 
-  /** Fails while no broker is known. */
+  /** For the REST Proxy, whose many callers must not close the client of somebody's search. */
+  static ClientsShell forProducers(Context loop, ClusterShell cluster) {
+    return new ClientsShell(loop, cluster, MAX_PRODUCERS, PRODUCER_IDLE_MS);
+  }
+
+  /** Fails while no broker is known, or there is no room for another client. */
   Future<Gofka> of(Caller caller) {
-    Gofka client = byCaller.remove(caller.id());
-    if (client == null) {
-      String brokers = cluster.bootstrapServers();
-      if (brokers.isEmpty()) {
-        return Future.failedFuture(
-            new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "No broker is registered."));
-      }
-      client =
-          new ClientBuilder(brokers)
-              .security(ClientSecurity.through(relay(caller)))
-              .properties(caller.isLoggedIn() ? RELAYED : Map.of())
-              .connect();
-      Tools.of(client).watchForFaults(FAULT_TIMEOUT);
+    return Future.succeededFuture()
+        .map(start -> clients.of(caller.id(), Clock.SYSTEM.nowMs(), () -> connect(caller)));
+  }
+
+  private Gofka connect(Caller caller) {
+    String brokers = cluster.bootstrapServers();
+    if (brokers.isEmpty()) {
+      throw new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "No broker is registered.");
     }
-    byCaller.put(caller.id(), client);
-    if (byCaller.size() > MAX_CLIENTS) {
-      byCaller.remove(byCaller.keySet().iterator().next()).close();
-    }
-    return Future.succeededFuture(client);
+    Gofka client =
+        new ClientBuilder(brokers)
+            .security(ClientSecurity.through(relay(caller)))
+            .properties(caller.isLoggedIn() ? RELAYED : Map.of())
+            .connect();
+    Tools.of(client).watchForFaults(FAULT_TIMEOUT);
+    return client;
   }
 
   /** Can be used on any thread. Empty without a login. */
@@ -113,6 +127,6 @@ final class ClientsShell {
   }
 
   void close() {
-    byCaller.values().forEach(Gofka::close);
+    clients.close();
   }
 }

@@ -34,6 +34,7 @@ final class DashboardShell {
   private final List<Area> areas;
   private final LoginsShell logins;
   private final ClientsShell clients;
+  private final ClientsShell producers;
   private final OwnLagsShell ownLags;
 
   DashboardShell(
@@ -51,7 +52,8 @@ final class DashboardShell {
     this.cluster = new ClusterShell(vertx, bus, settings.selfNodeId(), links, memory);
     this.logins = logins;
     this.ownLags = new OwnLagsShell(vertx, bus, cluster);
-    this.clients = new ClientsShell(vertx.getOrCreateContext(), cluster);
+    this.clients = ClientsShell.forPages(vertx.getOrCreateContext(), cluster);
+    this.producers = ClientsShell.forProducers(vertx.getOrCreateContext(), cluster);
     cluster.knowCallers(logins.permissions());
     this.context =
         new DashboardContext(
@@ -91,7 +93,8 @@ final class DashboardShell {
     areas.forEach(area -> closed.add(area.close()));
     return Future.join(closed)
         .transform(done -> cluster.close())
-        .onComplete(done -> clients.close());
+        .onComplete(done -> clients.close())
+        .onComplete(done -> producers.close());
   }
 
   private <T> List<T> all(Function<Area, List<T>> kind) {
@@ -113,6 +116,6 @@ final class DashboardShell {
         settings.hosts(),
         settings.path(),
         logins,
-        Optional.of(new ProxyProducer(context)));
+        Optional.of(new ProxyProducer(context, producers::of)));
   }
 }

@@ -25,22 +25,24 @@ public final class AllAreas {
   }
 
   public static List<Area> create(Vertx vertx) {
-    TestCluster cluster = new TestCluster();
+
     Extension chaos = new ChaosExtension(true, Optional.empty());
-    return Areas.create(
-        new DashboardContext(
-            vertx,
-            new Bus(vertx),
-            new LogShards(1),
-            cluster,
-            new GroupLags(cluster),
-            caller -> Future.failedFuture("no client"),
-            caller -> Optional.empty(),
-            caller -> {
-              throw new IllegalStateException("no registry");
-            },
-            LoginsShell.none(),
-            chaos::onPurpose),
-        chaos);
+    return Areas.create(context(vertx, new TestCluster(), chaos), chaos);
+  }
+
+  public static DashboardContext context(Vertx vertx, TestCluster cluster, Extension extension) {
+    return new DashboardContext(
+        vertx,
+        new Bus(vertx),
+        new LogShards(1),
+        cluster,
+        new GroupLags(cluster),
+        caller -> Future.failedFuture("no client"),
+        caller -> Optional.empty(),
+        caller -> {
+          throw new IllegalStateException("no registry");
+        },
+        LoginsShell.none(),
+        extension::onPurpose);
   }
 }

@@ -21,9 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Sends the records of a request as its caller. A refused request has sent nothing; otherwise each
@@ -48,11 +47,13 @@ public final class ProxyProducer {
       Caller caller, String topic, OptionalLong partition, ProxyBody.Format format, Buffer body) {}
 
   private final DashboardContext context;
+  private final Function<Caller, Future<Gofka>> clients;
   private final WriteChecks checks;
   private final Map<String, Long> bytesByUser = new HashMap<>();
   private long bytesInProgress;
 
-  public ProxyProducer(DashboardContext context) {
+  public ProxyProducer(DashboardContext context, Function<Caller, Future<Gofka>> clients) {
+    this.clients = clients;
     this.context = context;
     this.checks =
         new WriteChecks(
@@ -87,18 +88,16 @@ public final class ProxyProducer {
                         false))
         .compose(
             records ->
-                context
-                    .client()
-                    .apply(request.caller())
-                    .map(client -> sendAll(client, request, records)))
+                clients.apply(request.caller()).map(client -> sendAll(client, request, records)))
         .onComplete(
             sent -> Future.join(sent).onComplete(over -> release.run()), refused -> release.run())
-        .compose(
-            sent ->
-                Future.join(sent)
-                    .timeout(WAIT_MS, TimeUnit.MILLISECONDS)
-                    .otherwiseEmpty()
-                    .map(over -> answer(sent)));
+        .compose(this::answerInTime);
+  }
+
+  private Future<JsonObject> answerInTime(List<Future<SentRecord>> sent) {
+    var limit = context.vertx().timer(WAIT_MS);
+    Future.join(sent).onComplete(over -> limit.cancel());
+    return limit.otherwiseEmpty().map(over -> answer(sent));
   }
 
   /** Returns what releases the bytes. */
@@ -121,27 +120,38 @@ public final class ProxyProducer {
   private List<Future<SentRecord>> sendAll(Gofka client, Request request, List<Entry> records) {
     String name = request.topic();
     requirePartitions(name, records);
+    requireWritable(name, records);
     Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
     Runnable release = reserve(request.caller(), (long) BYTES_OF_RECORD * records.size());
-    Map<OptionalLong, Optional<String>> obstacles = new HashMap<>();
+
     List<Future<SentRecord>> sent = new ArrayList<>();
     for (Entry entry : records) {
       OptionalLong partition = checks.partition(name, entry.partition(), entry.key());
-      Optional<String> obstacle =
-          obstacles.computeIfAbsent(partition, first -> checks.ofPartition(name, first, null));
+
       NewRecord record = topic.record(entry.key(), entry.value());
       sent.add(
-          obstacle.isPresent()
-              ? Future.failedFuture(
-                  Refused.unavailable("The record was not written. " + obstacle.get()))
-              : Gofka.toFuture(
-                  client.send(
-                      partition.isEmpty()
-                          ? record
-                          : record.partition((int) partition.getAsLong()))));
+          Gofka.toFuture(
+              client.send(
+                  partition.isEmpty() ? record : record.partition((int) partition.getAsLong()))));
     }
     Future.join(sent).onComplete(over -> release.run());
     return sent;
+  }
+
+  /**
+   * Many programs look only at the status, so a failure that is known in advance refuses the
+   * request.
+   */
+  private void requireWritable(String topic, List<Entry> records) {
+    records.stream()
+        .map(entry -> checks.partition(topic, entry.partition(), entry.key()))
+        .distinct()
+        .flatMap(partition -> checks.ofPartition(topic, partition, null).stream())
+        .findFirst()
+        .ifPresent(
+            why -> {
+              throw Refused.unavailable("Nothing was written. " + why);
+            });
   }
 
   private void requirePartitions(String topic, List<Entry> records) {

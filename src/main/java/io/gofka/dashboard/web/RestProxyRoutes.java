@@ -49,7 +49,10 @@ record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) 
     }
   }
 
-  /** As a call, it gets the check of permissions, the time limit and the audit log. */
+  /**
+   * As a call, it gets the check of permissions and the time limit. The call is no command, so the
+   * audit log gets only denials, as for Kafka's Produce.
+   */
   private Future<JsonObject> send(ProxyProducer.Request request) {
     rights.require(Access.COMMAND, "Sending records");
     var call =
@@ -57,7 +60,7 @@ record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) 
             "records.produce",
             "POST",
             PATH,
-            Access.COMMAND,
+            Access.RECORDS,
             Permission.onTopic(Operation.WRITE),
             "Sends records.",
             FIELDS,

@@ -57,7 +57,16 @@ final class BareAvro {
         data.length >= header.length
             && Arrays.equals(data, 0, header.length, header, 0, header.length);
     int offset = hasHeader ? header.length : 0;
-    AvroChecker.checkBare(schema, data, offset);
+    try {
+      AvroChecker.checkBare(schema, data, offset);
+    } catch (IllegalArgumentException misfit) {
+      throw schema.isUnion()
+          ? new IllegalArgumentException(
+              misfit.getMessage()
+                  + " The schema is a list, which is read as a union. To read one of its types, name that type as the message.",
+              misfit)
+          : misfit;
+    }
     return AvroToJson.convert(
         schema, data, schema.getType() == Schema.Type.BYTES ? afterLength(data, offset) : offset);
   }

@@ -191,7 +191,8 @@ public record JsonLines(
         || Arrays.equals(before.map(Envelope::payload).orElse(stored), payload)) {
       return encoded;
     }
-    if (before.isEmpty() || hasOtherId(before.get(), about)) {
+    boolean wasWithoutId = !has(about, "id") && (has(about, "file") || has(about, "subject"));
+    if (!wasWithoutId && (before.isEmpty() || hasOtherId(before.get(), about))) {
       throw new BadLineException(
           "has an edited %1$s beside %1$sJson; remove %1$s, or else %1$sJson and %1$sSchema"
               .formatted(name));

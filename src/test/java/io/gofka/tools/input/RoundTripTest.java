@@ -304,4 +304,16 @@ class RoundTripTest {
         .mapToObj(i -> parts[i])
         .collect(Collectors.joining());
   }
+
+  @Test
+  void valueWithoutAnIdGetsOneWithAWarning() throws BadLineException {
+    int id = stored.add(SUBJECT, SchemaType.PROTOBUF, "message A { optional int32 x = 1; }");
+    String line =
+        "{'value':'0801','valueFormat':'hex','valueSchema':{'file':'a.proto'},'valueJson':{'x':1}}"
+            .replace('\'', '"');
+
+    assertArrayEquals(
+        WireFormat.write(id, HEX.parseHex("000801")), produce(line, schemas(SUBJECT)).value());
+    assertEquals(List.of(NOT_SENT), warnings);
+  }
 }

@@ -35,8 +35,9 @@
  *   <li>{@code APP.queries} has 16 partitions, and keeps the queries and answers between instances
  *       for 10 minutes.
  *   <li>{@code APP.streams} has one compacted partition with JSON: the application's id, the graph
- *       of each version, the status of each instance, the time of each task at the outputs, the
- *       applications that write the inputs, and the time up to which the input is complete.
+ *       of each version, the status of each instance, the cause of the last stop, the time of each
+ *       task at the outputs, the applications that write the inputs, and the time up to which the
+ *       input is complete.
  * </ul>
  *
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code
@@ -70,7 +71,7 @@
  *
  * <p>If records are left in the topic of a removed {@code keyBy}, the new version stops about a
  * minute after the last old instance. A version that you roll back may leave records in its own new
- * topic. The old instances then go on, name the topic in {@code status().problem()}, and refuse
- * their next start.
+ * topic. The old instances stop if their own outputs or state would lack these records. Otherwise
+ * they go on, name the topic in {@code status().problem()}, and refuse their next start.
  */
 package io.gofka.streams;

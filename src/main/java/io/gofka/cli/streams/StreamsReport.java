@@ -44,6 +44,14 @@ final class StreamsReport {
 
   static void print(Summary app, PrintWriter out) {
     out.println(app.name() + ": " + app.headline());
+    app.stop()
+        .ifPresent(
+            stop ->
+                out.println(
+                    "An instance stopped "
+                        + age(stop.ageMs())
+                        + " ago: "
+                        + Printable.of(stop.cause())));
     app.holder().ifPresent(holder -> out.println(Printable.of(holder.sentence()) + "."));
     for (Summary.Instance instance : app.silent()) {
       out.println(
@@ -60,6 +68,9 @@ final class StreamsReport {
           "The tasks have skipped "
               + Counts.of(skipped, "record")
               + ", for lack of a key or a value, or by the failure policy.");
+    }
+    if (app.deadLetters() > 0) {
+      out.println("The tasks have written " + Counts.of(app.deadLetters(), "dead letter") + ".");
     }
     app.version()
         .filter(version -> !version.graph().vertices().isEmpty())
@@ -106,15 +117,16 @@ final class StreamsReport {
   }
 
   private static void printDropped(List<Dropped> rows, PrintWriter out) {
-    out.println("Late and skipped records since the first start or the last reset:");
+    out.println("Dropped records since the first start or the last reset:");
     TextTable table =
-        new TextTable("OPERATOR", "LATE", "SKIPPED", "LAST", "ENOUGH GRACE")
-            .numbers("LATE", "SKIPPED");
+        new TextTable("OPERATOR", "LATE", "SKIPPED", "DEAD LETTERS", "LAST", "ENOUGH GRACE")
+            .numbers("LATE", "SKIPPED", "DEAD LETTERS");
     for (Dropped row : rows) {
       table.add(
           row.operator() + (row.vertex().isEmpty() ? " (other version)" : ""),
           Counts.text(row.drops().late()),
           Counts.text(row.drops().skipped()),
+          Counts.text(row.drops().deadLetters()),
           age(row.ageMs()) + " ago",
           row.enoughGraceMs().map(Times::text).orElse(NONE));
     }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -45,7 +46,8 @@ public final class Builder implements InstanceBuilder {
             Optional.empty(),
             Position.earliest(),
             OptionalLong.empty(),
-            Runtime.getRuntime().availableProcessors()),
+            Runtime.getRuntime().availableProcessors(),
+            Set.of()),
         Optional.empty());
   }
 
@@ -100,6 +102,16 @@ public final class Builder implements InstanceBuilder {
   @Override
   public InstanceBuilder parallelism(int tasks) {
     return with(options.withParallelism(atLeast(1, tasks, "parallelism")));
+  }
+
+  @Override
+  public InstanceBuilder acceptLostState(String changelog) {
+    if (!Objects.requireNonNull(changelog, "changelog").startsWith(app.name() + ".")) {
+      throw new IllegalArgumentException(
+          "acceptLostState needs the topic that the instance has named, such as %s.NAME.changelog, not \"%s\""
+              .formatted(app.name(), changelog));
+    }
+    return with(options.withLostState(changelog));
   }
 
   private static int atLeast(int least, int number, String what) {

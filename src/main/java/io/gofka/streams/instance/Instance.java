@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -71,6 +72,7 @@ public final class Instance {
   private SharedTime time;
 
   private Optional<Throwable> failure = Optional.empty();
+  private Optional<String> stopCause = Optional.empty();
   private volatile boolean isClosing;
   private volatile boolean isPaused;
 
@@ -158,6 +160,7 @@ public final class Instance {
             new Committer(working, commits, time.floors(), options.commitEveryMs(), warnings),
             drops,
             new Calls(working, threads),
+            new ConcurrentHashMap<>(),
             new CommittedInputs(working, access, topics, warnings),
             time,
             new BacklogChecks(working, access, topics),
@@ -264,7 +267,8 @@ public final class Instance {
   }
 
   /** The same, for a reason of its own. */
-  private void stop(Throwable cause) {
+  private void stop(String problem, Throwable cause) {
+    stopCause = stopCause.or(() -> Optional.of(problem));
     noteFailure(cause);
     close();
   }
@@ -283,6 +287,9 @@ public final class Instance {
           cause instanceof GofkaException
               || cause instanceof StoreException
               || cause instanceof UnknownFormatException;
+      stopCause =
+          stopCause.or(
+              () -> Optional.ofNullable(explainsItself ? cause.getMessage() : cause.toString()));
       if (explainsItself) {
         LOG.error("{} stops: {}", topology.name(), cause.getMessage());
       } else {
@@ -313,7 +320,7 @@ public final class Instance {
         member == null ? Future.succeededFuture() : member.leave(),
         isFenced
             ? Future.succeededFuture()
-            : statusTopic.close(time == null ? List.of() : time.floors().takeNews()));
+            : statusTopic.close(time == null ? List.of() : time.floors().takeNews(), stopCause));
   }
 
   private Future<?> closeStore() {

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  *
  * <p>That is possible if the task was behind for long, and unread offsets have no record. But such
  * offsets usually held replaced rows or transaction markers. So the partition is then read in full,
- * and only a stored row whose key is gone from it stops the instance.
+ * and only a stored row whose key is gone from it stops the instance. Once the log start offset has
+ * moved, a key can be gone without a tombstone, and nothing is checked.
  */
 final class MissedTombstones {
   private final TaskId id;
@@ -46,9 +47,11 @@ final class MissedTombstones {
     this.parts = parts;
   }
 
-  /** Where retention removes records, too, a key can be gone without a tombstone. */
+  /** A topic whose policy is unknown may be compacted. */
   private boolean isCompactedTable() {
-    return !source.isInternal() && source.kind() != Source.Kind.STREAM && !shape.deletesOld();
+    return !source.isInternal()
+        && source.kind() != Source.Kind.STREAM
+        && (shape.compacts() || !shape.deletesOld());
   }
 
   private static boolean hasGap(long from, Fetched answer) {

@@ -4,13 +4,16 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.QueryRouter;
+import io.gofka.streams.topology.JoinPlan;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * What the tasks of an instance share, on its loop.
  *
  * @param inputs reads the inputs, and {@code changelogs} the changelogs
+ * @param unstorableResults see {@link io.gofka.streams.task.Task#shareUnstorableResults}
  * @param finishWith commits what has been processed, and stops the instance with this reason
  */
 record Parts(
@@ -28,6 +31,7 @@ record Parts(
     Committer committer,
     DropTopic drops,
     Calls calls,
+    Map<JoinPlan.Delayed, String> unstorableResults,
     CommittedInputs committed,
     SharedTime time,
     BacklogChecks backlog,
@@ -36,4 +40,4 @@ record Parts(
     BooleanSupplier isPaused,
     BooleanSupplier mayDefer,
     BooleanSupplier allReadBeans,
-    Consumer<Throwable> finishWith) {}
+    BiConsumer<String, Throwable> finishWith) {}

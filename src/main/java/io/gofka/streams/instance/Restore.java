@@ -1,5 +1,6 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
@@ -13,6 +14,7 @@ import io.gofka.streams.topology.TaskId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 
@@ -94,11 +96,16 @@ final class Restore {
     Map<TopicPartition, Checkpoint> all = new LinkedHashMap<>();
     for (TopicPartition changelog : changelogs.keySet()) {
       LogEnds log = ends.get(changelog);
-      states
-          .checkpoint(changelog)
-          .flatMap(
-              checkpoint -> Checkpoints.whyUseless(checkpoint, log, keptMs(changelog), timestampMs))
-          .ifPresent(why -> states.drop(changelog, why));
+      Optional<String> whyUseless =
+          states
+              .checkpoint(changelog)
+              .flatMap(
+                  checkpoint ->
+                      Checkpoints.whyUseless(checkpoint, log, keptMs(changelog), timestampMs));
+      if (whyUseless.isPresent() || states.checkpoint(changelog).isEmpty()) {
+        requireBeginning(changelog, log);
+      }
+      whyUseless.ifPresent(why -> states.drop(changelog, why));
       if (states.checkpoint(changelog).isEmpty()) {
         states.write(
             List.of(
@@ -107,6 +114,21 @@ final class Restore {
       all.put(changelog, states.checkpoint(changelog).orElseThrow());
     }
     return all;
+  }
+
+  /** Compaction never moves the log start offset, so retention or a request has deleted records. */
+  private void requireBeginning(TopicPartition changelog, LogEnds log) {
+    if (log.logStartOffset() > 0
+        && !parts.options().mayHaveLostState().contains(changelog.topic())) {
+      throw new GofkaException.Refused(
+          "The records of %s before offset %s were deleted, so the restored state may lack rows. To go on with the state that is left, add .acceptLostState(\"%s\") before start(). Or compute everything again after: gofka streams reset %s"
+              .formatted(
+                  changelog,
+                  log.logStartOffset(),
+                  changelog.topic(),
+                  parts.topics().layout().topology().name()),
+          null);
+    }
   }
 
   private void follow(TopicPartition changelog, Checkpoint from) {

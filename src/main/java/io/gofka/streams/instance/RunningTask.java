@@ -229,7 +229,9 @@ final class RunningTask implements LocalState {
 
   /** The task gets no further turn. */
   private void onTurnFailed(Throwable cause) {
-    if (hasCommitted) {
+    if (cause instanceof Task.OpenAgainException) {
+      openAgain();
+    } else if (hasCommitted) {
       scope.stopInstance(cause);
     } else {
       onEarlyFailure.accept(cause);
@@ -349,7 +351,7 @@ final class RunningTask implements LocalState {
         parts.time().floors().onReached(id, reached);
       } else if (effect instanceof TaskEffect.Stopped stopped) {
         parts.warnings().warn(TaskEffect.Stopped.class, stopped.problem(), Optional.empty());
-        parts.finishWith().accept(stopped.cause());
+        parts.finishWith().accept(stopped.problem(), stopped.cause());
       } else {
         throw new IllegalStateException("nobody carries out " + effect);
       }

@@ -8,6 +8,7 @@ import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.Completion;
+import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StatusReader;
 import io.gofka.streams.status.StatusRecords;
@@ -36,6 +37,7 @@ final class StatusTopic {
   private final Readers readers;
   private Future<Void> reporting = Future.succeededFuture();
   private String reportsAs;
+  private boolean isOpen;
 
   StatusTopic(String application, Scope scope, ClusterAccess access, Threads threads) {
     this.name = application;
@@ -74,6 +76,7 @@ final class StatusTopic {
           partition.topic() + " has " + application.unreadVersions().get(0));
     }
     if (application.identity().isPresent()) {
+      isOpen = true;
       next.accept(application);
     } else {
       // Each try has its own id. If the first one came again, compaction would move it behind
@@ -85,12 +88,13 @@ final class StatusTopic {
     }
   }
 
-  /** Also deletes the reports of instances that have died long ago. */
+  /** Also deletes the last stop, and the reports of instances that have died long ago. */
   void addVersion(Layout layout, Application before, Runnable next) {
     long timestampMs = scope.now().timestampMs();
     List<EncodedRecord> all = new ArrayList<>();
     all.add(records.version(AppVersion.of(layout), timestampMs));
     before.expired(timestampMs).forEach(dead -> all.add(records.gone(dead, timestampMs)));
+    before.lastStop().ifPresent(stop -> all.add(records.startedAgain(timestampMs)));
     scope.ask(() -> access.send(all), sent -> next.run());
   }
 
@@ -141,12 +145,15 @@ final class StatusTopic {
   }
 
   /** Writes some last records, and deletes the report. Call it when the scope has ended. */
-  Future<Void> close(List<EncodedRecord> last) {
-    if (reportsAs == null) {
-      return Future.succeededFuture();
-    }
+  Future<Void> close(List<EncodedRecord> last, Optional<String> stopCause) {
+    long timestampMs = scope.now().timestampMs();
     List<EncodedRecord> all = new ArrayList<>(last);
-    all.add(records.gone(reportsAs, scope.now().timestampMs()));
-    return access.send(all);
+    stopCause
+        .filter(any -> isOpen)
+        .ifPresent(cause -> all.add(records.stop(new LastStop(cause, timestampMs))));
+    if (reportsAs != null) {
+      all.add(records.gone(reportsAs, timestampMs));
+    }
+    return all.isEmpty() ? Future.succeededFuture() : access.send(all);
   }
 }

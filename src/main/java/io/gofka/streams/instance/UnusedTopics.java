@@ -40,7 +40,10 @@ final class UnusedTopics {
   private final ClusterAccess access;
   private final Set<String> watched;
 
-  /** Of versions that were started after this instance, and may be withdrawn again. */
+  /**
+   * Of versions that were started after this instance, and may be withdrawn again. No result of
+   * this version needs their records.
+   */
   private final Set<String> ofLaterVersions = new TreeSet<>();
 
   private boolean hasRebalanced;
@@ -137,7 +140,8 @@ final class UnusedTopics {
 
   /**
    * Stops the instance when records wait in a topic that no running instance reads. A later
-   * version's records are only reported, so that a failed trial doesn't stop the other instances.
+   * version's records are only reported if no result of this version lacks them, so that a failed
+   * trial doesn't stop the other instances.
    */
   private final class Watch {
     /** A topic may be deleted at any moment, so a failed check is only repeated. */
@@ -167,6 +171,10 @@ final class UnusedTopics {
       topology.graph().internalTopics().forEach(ofLaterVersions::remove);
       upgrade.unreadTopics().forEach(ofLaterVersions::remove);
       watched.addAll(ofLaterVersions);
+      ofLaterVersions.removeIf(
+          topic ->
+              found.versions().stream()
+                  .anyMatch(version -> version.graph().leadsToResultsOf(topology.graph(), topic)));
       countRecords();
     }
 

@@ -20,6 +20,7 @@ public record Application(
     Optional<UUID> identity,
     List<AppVersion> versions,
     List<InstanceReport> reports,
+    Optional<LastStop> lastStop,
     List<String> unreadVersions,
     List<String> unreadReports) {
   /** A report this old is of an instance that has died. It isn't shown, and is deleted. */

@@ -64,6 +64,7 @@ public record DropRecords(String application, UUID identity) {
         .put("name", operator.getKey())
         .put("late", drops.late())
         .put("skipped", drops.skipped())
+        .put("deadLetters", drops.deadLetters())
         .put("lastMs", drops.lastMs())
         .put("enoughGraceMs", drops.enoughGraceMs());
   }
@@ -80,6 +81,7 @@ public record DropRecords(String application, UUID identity) {
         new Drops(
             operator.count("late"),
             operator.count("skipped"),
+            operator.optional("deadLetters", operator::count).orElse(0L),
             operator.count("lastMs"),
             operator.count("enoughGraceMs")));
   }

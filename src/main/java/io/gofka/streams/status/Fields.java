@@ -39,11 +39,19 @@ record Fields(JsonObject json) {
   }
 
   static String shortened(String text) {
-    return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS - 1) + "…";
+    return shortened(text, MAX_TEXT_CHARS);
+  }
+
+  static String shortened(String text, int maxChars) {
+    return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
   }
 
   String text(String name) {
-    return shortened(as(String.class, name, json.getValue(name)));
+    return text(name, MAX_TEXT_CHARS);
+  }
+
+  String text(String name, int maxChars) {
+    return shortened(as(String.class, name, json.getValue(name)), maxChars);
   }
 
   long number(String name) {

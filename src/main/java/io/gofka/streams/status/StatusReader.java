@@ -37,6 +37,7 @@ public final class StatusReader {
   private final String application;
   private final LastValues versions = new LastValues(StatusRecords.VERSION);
   private final LastValues reports = new LastValues(StatusRecords.INSTANCE);
+  private final LastValues stops = new LastValues(LastStop.KEY, 1);
   private Optional<UUID> identity = Optional.empty();
   private int recordsWithoutIdentity;
 
@@ -59,6 +60,9 @@ public final class StatusReader {
     }
     versions.maybePut(text, value);
     reports.maybePut(text, value);
+    if (text.equals(LastStop.KEY)) {
+      stops.maybePut(text, value);
+    }
   }
 
   /** Whether the topic only has the name of an application's topic, and needn't be read on. */
@@ -79,6 +83,7 @@ public final class StatusReader {
         identity,
         versions.read((hash, json) -> VersionJson.read(application, hash, json), unreadVersions),
         reports.read(ReportJson::read, unreadReports),
+        stops.read((key, json) -> LastStop.read(json), unreadReports).stream().findAny(),
         unreadVersions,
         unreadReports);
   }

@@ -49,6 +49,15 @@ public record StatusRecords(String application) {
     return record(INSTANCE + instance, null, timestampMs);
   }
 
+  public EncodedRecord stop(LastStop stop) {
+    return record(LastStop.KEY, stop.toJson(), stop.timestampMs());
+  }
+
+  /** The tombstone of the {@link LastStop}. */
+  public EncodedRecord startedAgain(long timestampMs) {
+    return record(LastStop.KEY, null, timestampMs);
+  }
+
   EncodedRecord record(String key, JsonObject value, long timestampMs) {
     return new EncodedRecord(
         InternalTopics.streams(application),

@@ -40,12 +40,18 @@ final class CallQueue {
 
   private long finishedCount;
 
+  /** The streams that get its results, and may hold a record before its call. */
+  final List<DelayedStream<?, ?>> delayedBehind = new ArrayList<>(0);
+
   CallQueue(Stage stage, TaskContext task) {
     this.stage = stage;
     this.task = task;
   }
 
   void add(Element<?, ?> record, Supplier<Uni<?>> call) {
+    for (int i = 0; i < delayedBehind.size(); i++) {
+      delayedBehind.get(i).beforeCall(record);
+    }
     Entry entry = new Entry(record, call);
     queue.addLast(entry);
     added.addLast(entry);

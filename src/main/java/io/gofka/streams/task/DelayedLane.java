@@ -62,8 +62,8 @@ abstract class DelayedLane extends Lane {
   }
 
   /** Upstream first. */
-  final void addCallsBefore(CallQueue openCalls) {
-    callsBefore.add(new CallsBefore(openCalls, new Backlog.Progress()));
+  void addCaller(Stage caller) {
+    callsBefore.add(new CallsBefore(caller.calls, new Backlog.Progress()));
   }
 
   /**

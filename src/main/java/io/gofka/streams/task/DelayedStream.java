@@ -8,11 +8,16 @@ import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.Fields;
 import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.PlainValues;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.StreamCodecs;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,8 +39,11 @@ final class DelayedStream<K, V> extends DelayedLane {
   private final Optional<StreamCodecs.Input<V>> inputTopic;
   private Datum<?> chosenKey;
 
-  /** The step of the last {@link HeldRecord} whose wait has ended. */
-  private Object passing;
+  /** By the stage where it begins: the identity of the last held step whose wait has ended. */
+  private final Map<Stage, Object> passing = new HashMap<>();
+
+  /** The {@code mapAsync} stages between the origins and this lane. */
+  private final List<Stage> callers = new ArrayList<>(0);
 
   DelayedStream(
       JoinPlan.Delayed way,
@@ -54,7 +62,7 @@ final class DelayedStream<K, V> extends DelayedLane {
 
   @Override
   boolean add(Element<?, ?> record, long timeMs) {
-    if (passing != null && !hasBacklog() && passing.equals(HeldRecord.identityOf(task.step))) {
+    if (hasWaited()) {
       return false;
     }
     try {
@@ -64,17 +72,69 @@ final class DelayedStream<K, V> extends DelayedLane {
         return true;
       }
     } catch (PlainValues.NotPlainException unstorable) {
-      if (task.setup.hasPauses() || !wouldPassInAnInstance()) {
+      if (!goesFirst(record) && (task.setup.hasPauses() || !wouldPassInAnInstance())) {
         throw HeldRecord.hold(this, record, unstorable.getMessage());
       }
     }
     return false;
   }
 
+  private boolean hasWaited() {
+    if (hasBacklog()) {
+      return false;
+    }
+    return task.step instanceof CallQueue.Entry
+        ? task.heldBeforeCalls.containsKey(way)
+        : !passing.isEmpty() && task.step.identity().equals(passing.get(task.step.stage()));
+  }
+
+  /** As the results of wall-clock timers do. */
+  private boolean goesFirst(Element<?, ?> record) {
+    return !hasBacklog() && task.placeOf(record.timestampMs()).orderMs() == Times.NONE;
+  }
+
+  @Override
+  void addCaller(Stage caller) {
+    super.addCaller(caller);
+    JoinPlan plan = task.layout().topology().joins();
+    if (plan.origins(way).containsAll(plan.lanesBefore(caller.node))) {
+      callers.add(caller);
+      caller.calls.delayedBehind.add(this);
+    }
+  }
+
+  /** Holds a record in place of its call's result, once such a result couldn't be stored. */
+  void beforeCall(Element<?, ?> record) {
+    if (!task.heldBeforeCalls.isEmpty()
+        && task.heldBeforeCalls.containsKey(way)
+        && task.mayDefer
+        && !(task.step instanceof CallQueue.Entry)
+        && !hasWaited()
+        && !goesFirst(record)) {
+      throw HeldRecord.hold(this, record, task.heldBeforeCalls.get(way));
+    }
+  }
+
+  boolean couldHoldBeforeCalls() {
+    return task.setup.hasPauses() && canHoldInput && !task.heldBeforeCalls.containsKey(way);
+  }
+
+  boolean hasOpenCalls() {
+    return callers.stream().anyMatch(caller -> !caller.calls.isEmpty());
+  }
+
+  boolean hasOpenCallsUpTo(Stage last) {
+    return callers.stream()
+        .anyMatch(
+            caller ->
+                !caller.calls.isEmpty() && (caller == last || caller.reaches.get(last.node.id())));
+  }
+
   /** The test driver holds no record, and stops where an instance would hold it in vain. */
   private boolean wouldPassInAnInstance() {
     return task.step instanceof Input<?, ?>.Head
-        && task.layout().topology().joins().awaitsOnlyDirectResults(way);
+        ? task.layout().topology().joins().awaitsOnlyDirectResults(way)
+        : canHoldInput;
   }
 
   /**
@@ -86,8 +146,8 @@ final class DelayedStream<K, V> extends DelayedLane {
   }
 
   /** The results of that step need no more waiting. */
-  void letPass(Object step) {
-    passing = step;
+  void letPass(Step step) {
+    passing.put(step.stage(), step.identity());
   }
 
   /** {@code null} without a record that is held for this lane. */
@@ -104,7 +164,8 @@ final class DelayedStream<K, V> extends DelayedLane {
   Step look() {
     super.look();
     HeldRecord held = next == null ? firstHeld() : null;
-    if (held != null) {
+    // The results of open calls come first.
+    if (held != null && !hasOpenCalls()) {
       next = held.place;
     }
     return null;

@@ -15,18 +15,22 @@ final class DropCounts {
   }
 
   void countLate(Node operator, Now now) {
-    add(operator, new Drops(1, 0, now.timestampMs(), 0));
+    add(operator, new Drops(1, 0, 0, now.timestampMs(), 0));
+  }
+
+  void countDeadLetter(Node operator, Now now) {
+    add(operator, new Drops(0, 0, 1, now.timestampMs(), 0));
   }
 
   void countSkipped(Node operator, Now now) {
-    add(operator, new Drops(0, 1, now.timestampMs(), 0));
+    add(operator, new Drops(0, 1, 0, now.timestampMs(), 0));
   }
 
   /**
    * @param operator may be in another task
    */
   void onGraceNeeded(Node operator, long graceMs) {
-    add(operator, new Drops(0, 0, 0, graceMs));
+    add(operator, new Drops(0, 0, 0, 0, graceMs));
   }
 
   private void add(Node operator, Drops more) {
@@ -39,8 +43,9 @@ final class DropCounts {
     return byNode.getOrDefault(operator.id(), Drops.NONE).late();
   }
 
+  /** With the dead letters. */
   long skipped() {
-    return byNode.values().stream().mapToLong(Drops::skipped).sum();
+    return byNode.values().stream().mapToLong(drops -> drops.skipped() + drops.deadLetters()).sum();
   }
 
   Map<Integer, Drops> snapshot() {

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.StoreException;
 import java.util.List;
 
@@ -10,6 +11,10 @@ import java.util.List;
  * A record whose result can't be stored in a {@link DelayedStream}. Its step is undone, and the
  * record stays in its own lane, while the delayed stream waits at the result's place. The step is
  * then repeated, and passes the result on at once.
+ *
+ * <p>A window or timer stays due instead, and the lanes before it wait. The result of a call can
+ * stay nowhere, since no batch ends while a call is open. So the task is opened again, and then
+ * holds each record before its call.
  *
  * <p>The task doesn't catch up meanwhile, so its {@link Stamper}s tell how far it is. That ends the
  * wait if one repartition topic lies before the table. Otherwise the instance stops.
@@ -30,26 +35,32 @@ final class HeldRecord implements Step {
   static final long MAX_STANDSTILL_MS = 60_000;
 
   final DelayedStream<?, ?> stream;
-  final Lane source;
+
   final Lane.Place place;
   final Datum<?> key;
   private final TaskContext task;
   private final Step undone;
+  private final String cause;
   private final String causeAndRemedy;
 
-  /** A call's result, a due entry or a row of a fill has no lane in which it could stay. */
-  private final boolean staysInLane;
+  /** The lanes that wait with it. */
+  final List<Lane> sources;
+
+  private final boolean canWait;
 
   private long stopAtMs;
 
   private HeldRecord(DelayedStream<?, ?> stream, Element<?, ?> result, String cause) {
     this.stream = stream;
     this.task = stream.task;
-    this.source = task.chosenLane;
+
     this.place = task.placeOf(result.timestampMs());
     this.key = result.key();
     this.undone = task.step;
-    this.staysInLane = undone.equals(task.chosen);
+    this.cause = cause;
+    this.canWait =
+        isDueEntry() ? !stream.hasOpenCallsUpTo(undone.stage()) : undone.equals(task.chosen);
+    this.sources = canWait && !isDueEntry() ? List.of(task.chosenLane) : stream.origins;
     this.causeAndRemedy =
         "a value from %s has to wait for a join, and can't be stored (%s). Add .withCodec(…) between %s and %s"
             .formatted(
@@ -62,7 +73,7 @@ final class HeldRecord implements Step {
     var held = new HeldRecord(stream, result, cause);
     TaskContext task = stream.task;
     task.held.add(held);
-    if (held.staysInLane) {
+    if (held.canWait) {
       held.onChosen(stream);
       task.warn(
           TaskEffect.Subject.CANNOT_WAIT,
@@ -74,9 +85,17 @@ final class HeldRecord implements Step {
     return new HeldException();
   }
 
-  /** Equal for each try of a step, and for no other step of the task. */
-  static Object identityOf(Step step) {
-    return List.of(step.stage(), step.identity());
+  private boolean isDueEntry() {
+    return undone instanceof Stage.Due;
+  }
+
+  boolean holdsEntriesOf(Stage stage) {
+    return isDueEntry() && (stage == undone.stage() || stage.reaches.get(undone.stage().node.id()));
+  }
+
+  /** Whether stamps have to tell its place, which may be before or behind the last input record. */
+  boolean replacesStamp() {
+    return isDueEntry() && place.orderMs() != Times.NONE;
   }
 
   /** A record of a lane goes on. */
@@ -90,8 +109,14 @@ final class HeldRecord implements Step {
    * @throws StoreException if the record can't wait any longer
    */
   void requireProgress() {
+    if (!canWait && stream.hasOpenCallsUpTo(undone.stage()) && stream.couldHoldBeforeCalls()) {
+      task.unstorableResults.put(stream.way, cause);
+      throw new Task.OpenAgainException();
+    }
     // Stamps tell the timestamp of the input, so they never reach a result with a later timestamp.
-    if (staysInLane && place.orderMs() <= source.reachedMs && stream.willReach(place)) {
+    if (canWait
+        && (isDueEntry() || place.orderMs() <= sources.get(0).reachedMs)
+        && stream.willReach(place)) {
       stopAtMs = task.now().nowMs() + MAX_STANDSTILL_MS;
     } else if (task.now().nowMs() >= stopAtMs) {
       throw new StoreException(
@@ -112,7 +137,7 @@ final class HeldRecord implements Step {
   @Override
   public void run() {
     task.held.remove(this);
-    stream.letPass(identityOf(undone));
+    stream.letPass(undone);
   }
 
   @Override

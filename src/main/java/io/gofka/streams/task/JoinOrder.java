@@ -138,7 +138,7 @@ final class JoinOrder {
       queued.origins.addAll(inTask(plan.origins(planned)));
       plan.callersBefore(queued.way).stream()
           .filter(stages::containsKey)
-          .forEach(caller -> queued.addCallsBefore(stages.get(caller).calls));
+          .forEach(caller -> queued.addCaller(stages.get(caller)));
     }
   }
 
@@ -223,7 +223,16 @@ final class JoinOrder {
   }
 
   private boolean isHeld(Lane lane) {
-    return !task.held.isEmpty() && task.held.stream().anyMatch(held -> held.source == lane);
+    if (!task.heldBeforeCalls.isEmpty()
+        && task.heldBeforeCalls.keySet().stream()
+            .anyMatch(
+                way ->
+                    lanes.get(way) instanceof DelayedStream<?, ?> stream
+                        && stream.origins.contains(lane)
+                        && stream.hasOpenCalls())) {
+      return true; // Offsets and stamps must not pass the windows and timers that the results set.
+    }
+    return !task.held.isEmpty() && task.held.stream().anyMatch(held -> held.sources.contains(lane));
   }
 
   /** See {@link HeldRecord#requireProgress}. */

@@ -38,6 +38,8 @@ public final class KeySample {
 
   private record Seen(StoredRecord record, long hash, boolean isForeign) {}
 
+  private record Key(String topic, long hash) {}
+
   private final Layout layout;
   private final Map<String, Source<?, ?>> sources = new TreeMap<>();
   private final List<TopicPartition> partitions = new ArrayList<>();
@@ -45,6 +47,7 @@ public final class KeySample {
   /** By topic and by the hash of a key: the partitions that have the key. */
   private final Map<String, Map<Long, BitSet>> places = new HashMap<>();
 
+  private final Map<Key, List<StoredRecord>> recordsByKey = new HashMap<>();
   private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
   private final Set<String> withForeignKeys = new HashSet<>();
 
@@ -130,6 +133,9 @@ public final class KeySample {
         .get(record.topic())
         .computeIfAbsent(seen.hash(), first -> new BitSet(0))
         .set(record.partition(), record.value() != null);
+    recordsByKey
+        .computeIfAbsent(new Key(record.topic(), seen.hash()), first -> new ArrayList<>(1))
+        .add(record);
     if (seen.isForeign()) {
       withForeignKeys.add(record.topic());
     }
@@ -176,6 +182,12 @@ public final class KeySample {
   synchronized BitSet partitionsOf(Source<?, ?> source, long hash) {
     BitSet found = places.get(source.topicName()).get(hash);
     return found == null ? new BitSet(0) : (BitSet) found.clone();
+  }
+
+  /** The records of a key in the order in which they were added, without the first records. */
+  synchronized List<StoredRecord> recordsOf(Source<?, ?> source, long hash, int skipped) {
+    List<StoredRecord> all = recordsByKey.get(new Key(source.topicName(), hash));
+    return List.copyOf(all.subList(skipped, all.size()));
   }
 
   synchronized boolean hasForeignKeys(Source<?, ?> source) {

@@ -1,13 +1,17 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Placement;
 import io.gofka.streams.topology.Source;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +21,14 @@ import java.util.stream.Stream;
  * because the {@link KeySample} has those in another partition. The failure policy doesn't apply.
  */
 final class MeetingCheck {
+  /** The records of one key, from a topic to some inputs of a node. */
+  private record Way(Source<?, ?> source, long hash, List<Node.Input> inputs) {}
+
   private final TaskContext task;
+  private Map<Node, Stage> stages;
+
+  /** How many of the sample's records are known to do no harm. */
+  private final Map<Way, Integer> harmless = new HashMap<>();
 
   /** {@code null} where nothing is checked. */
   private KeySample sample;
@@ -28,7 +39,8 @@ final class MeetingCheck {
     this.task = task;
   }
 
-  void use(KeySample shared) {
+  void use(KeySample shared, List<Stage> all) {
+    stages = all.stream().collect(Collectors.toMap(stage -> stage.node, stage -> stage));
     sample = shared.partitions().isEmpty() ? null : shared;
   }
 
@@ -76,16 +88,16 @@ final class MeetingCheck {
           .placement()
           .meetingAt(node, port)
           .filter(meeting -> sample.isOf(meeting.own().get(0)))
-          .ifPresent(meeting -> check(node, meeting, key));
+          .ifPresent(meeting -> check(node, port, meeting, key));
     }
   }
 
-  private void check(Node node, Placement.Meeting meeting, Datum<?> key) {
+  private void check(Node node, int port, Placement.Meeting meeting, Datum<?> key) {
     int here = task.id.partition();
     long hash = sample.hashOf(meeting.own().get(0), key);
     for (Source<?, ?> own : meeting.keepsStateOfKey() ? meeting.own() : List.<Source<?, ?>>of()) {
       OptionalInt other =
-          sample.partitionsOf(own, hash).stream().filter(each -> each != here).findFirst();
+          otherPartition(new Way(own, hash, List.of(node.inputs().get(port))), DryRun.Reach.YES);
       if (other.isPresent()) {
         throw stop(node, meeting, "is also in %s-%s".formatted(own.topicName(), other.getAsInt()));
       }
@@ -96,10 +108,13 @@ final class MeetingCheck {
         continue;
       }
       if (!found.isEmpty() && !hasRow(meeting, key)) {
-        throw stop(
-            node, meeting, "is in %s-%s".formatted(partner.topicName(), found.nextSetBit(0)));
-      }
-      if (meeting.own().stream().allMatch(own -> sample.arePlacedDifferently(own, partner))
+        List<Node.Input> others = new ArrayList<>(node.inputs());
+        others.remove(port);
+        OptionalInt other = otherPartition(new Way(partner, hash, others), DryRun.Reach.PERHAPS);
+        if (other.isPresent()) {
+          throw stop(node, meeting, "is in %s-%s".formatted(partner.topicName(), other.getAsInt()));
+        }
+      } else if (meeting.own().stream().allMatch(own -> sample.arePlacedDifferently(own, partner))
           && !hasRow(meeting, key)) {
         throw stop(
             node,
@@ -107,6 +122,26 @@ final class MeetingCheck {
             "may be in another partition of %s, as many keys are".formatted(partner.topicName()));
       }
     }
+  }
+
+  /** Where the sample has a record that isn't dropped on its way. */
+  private OptionalInt otherPartition(Way way, DryRun.Reach least) {
+    BitSet others = sample.partitionsOf(way.source(), way.hash());
+    others.clear(task.id.partition());
+    if (others.isEmpty()) {
+      return OptionalInt.empty();
+    }
+    for (StoredRecord record :
+        sample.recordsOf(way.source(), way.hash(), harmless.getOrDefault(way, 0))) {
+      if (others.get(record.partition())
+          && way.inputs().stream()
+              .map(new DryRun(stages, record)::reach)
+              .anyMatch(reach -> reach.compareTo(least) >= 0)) {
+        return OptionalInt.of(record.partition());
+      }
+      harmless.merge(way, 1, Integer::sum);
+    }
+    return OptionalInt.empty();
   }
 
   /** A producer may write each row to all partitions, and the sample may lack some of them. */

@@ -42,6 +42,8 @@ import java.util.function.IntSupplier;
 final class Stage implements OperatorContext {
   private record Edge(int output, Stage to, int port) {}
 
+  private record Trial(Origin origin, List<Element<?, ?>> results) {}
+
   final Node node;
 
   /** The ids of the nodes that its records reach in this task. */
@@ -95,6 +97,9 @@ final class Stage implements OperatorContext {
   private boolean hasCheckedKeyCodecs;
   private boolean hasWarnedOfMissingKey;
   private long records;
+
+  /** Takes the place of the next stages and of the step during {@link #resultsFor}. */
+  private Trial trial;
 
   @SuppressWarnings("unchecked") // The description has checked the types.
   Stage(Node node, TaskContext task) {
@@ -238,6 +243,18 @@ final class Stage implements OperatorContext {
     operator.dropResults((Element<Object, ?>) change);
   }
 
+  /** For a {@link DryRun}. */
+  @SuppressWarnings("unchecked") // The description has checked the types.
+  List<Element<?, ?>> resultsFor(List<Element<?, ?>> given, Origin origin) {
+    trial = new Trial(origin, new ArrayList<>());
+    try {
+      given.forEach(record -> operator.onRecord((Element<Object, Object>) record));
+      return trial.results();
+    } finally {
+      trial = null;
+    }
+  }
+
   void onSourceTime(long ofInputMs, boolean fromClock, long completeUntilMs) {
     timeMs = ofInputMs;
     goalMs = ofInputMs;
@@ -352,6 +369,10 @@ final class Stage implements OperatorContext {
 
   @Override
   public void emit(int output, Element<?, ?> record) {
+    if (trial != null) {
+      trial.results().add(record);
+      return;
+    }
     for (Edge edge : edges) {
       if (edge.output() == output
           && (task.receivers == Receivers.ALL
@@ -493,7 +514,7 @@ final class Stage implements OperatorContext {
 
   @Override
   public Origin origin() {
-    return task.step.input();
+    return trial == null ? task.step.input() : trial.origin();
   }
 
   @Override
@@ -504,6 +525,11 @@ final class Stage implements OperatorContext {
   @Override
   public long wallClockMs() {
     return task.now().timestampMs();
+  }
+
+  @Override
+  public boolean isAwaitedByReaders() {
+    return task.setup.hasPauses() && task.layout().topology().outputs().follow(node);
   }
 
   /** What its wall-clock timers do, if its operator can set any. */

@@ -5,6 +5,7 @@ import io.gofka.streams.operator.Envelope;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.Node;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -48,8 +49,16 @@ final class Stamper {
     return task.held.get(task.held.size() - 1);
   }
 
+  private long reachedMs() {
+    return task.held.stream()
+        .filter(held -> held.replacesStamp() && !Collections.disjoint(held.sources, lanes))
+        .mapToLong(held -> held.place.orderMs())
+        .min()
+        .orElseGet(() -> lanes.stream().mapToLong(lane -> lane.reachedMs).max().orElse(Times.NONE));
+  }
+
   void beforeSeal() {
-    long reachedMs = lanes.stream().mapToLong(lane -> lane.reachedMs).max().orElse(Times.NONE);
+    long reachedMs = reachedMs();
     boolean isDue = isDue(task.now().nowMs());
     if (isDue) {
       toldOf = lastHeld();

@@ -178,7 +178,11 @@ final class StepRunner {
         () ->
             "Task %s: %s. It is %s; the status counts further ones"
                 .formatted(task.id, problem, how));
-    failed.countSkipped();
+    if (topic.isPresent()) {
+      task.drops.countDeadLetter(failed.node, task.now());
+    } else {
+      failed.countSkipped();
+    }
     step.giveUp();
     return finish(step);
   }

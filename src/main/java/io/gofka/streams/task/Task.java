@@ -14,6 +14,7 @@ import io.gofka.streams.state.StateWrite;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.StoredState;
 import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.TaskId;
@@ -45,6 +46,15 @@ public final class Task {
     ALL,
     /** No input, and only what open calls need to end: so that it can be sealed, or for memory. */
     DRAIN
+  }
+
+  /** The task has to go back to what is committed, and gets further once it is opened again. */
+  public static final class OpenAgainException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    OpenAgainException() {
+      super(null, null, false, false);
+    }
   }
 
   private final TaskContext task;
@@ -124,7 +134,11 @@ public final class Task {
             steps,
             joins,
             stages,
-            stage -> !isBlocked(stage) && !mustDrain() && unfinished.next() == null);
+            stage ->
+                !isBlocked(stage)
+                    && !task.holdsEntriesOf(stage)
+                    && !mustDrain()
+                    && unfinished.next() == null);
     this.allInputs = List.copyOf(inputs.values());
     this.waits = new TimeWaits(allInputs, timed, setup);
     this.progress = new OutputProgress(task, stages);
@@ -136,7 +150,18 @@ public final class Task {
 
   /** Before the first step. Without a sample, keys that producers have placed aren't compared. */
   public void checkKeysBy(KeySample sample) {
-    task.meetings.use(sample);
+    task.meetings.use(sample, stages);
+  }
+
+  /**
+   * Before the first step.
+   *
+   * @param causes why the results of calls couldn't be stored on these ways. The task adds to them
+   *     before it throws an {@link OpenAgainException}.
+   */
+  public void shareUnstorableResults(Map<JoinPlan.Delayed, String> causes) {
+    task.unstorableResults = causes;
+    task.heldBeforeCalls = Map.copyOf(causes);
   }
 
   /** Answers {@link TaskEffect.SampleNeeded}. */
@@ -251,6 +276,9 @@ public final class Task {
       for (int i = 0; i < timed.size(); i++) {
         Stage stage = timed.get(i);
         Step own = drains && !isBehindCalls(stage) ? null : stage.advance();
+        if (own != null && task.holdsEntriesOf(stage)) {
+          continue;
+        }
         isAnyDue |= own != null;
         if (own != null && (due == null || due.stage().reaches.get(stage.node.id()))) {
           awaitingCalls.set(stage.node.id(), joins.wouldOvertakeCalls(own));

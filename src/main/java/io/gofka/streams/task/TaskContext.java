@@ -6,11 +6,13 @@ import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Journal;
+import io.gofka.streams.topology.JoinPlan;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,12 @@ final class TaskContext {
 
   /** See {@link Task#setAllReadBeans}. */
   boolean allReadBeans = true;
+
+  /** See {@link Task#shareUnstorableResults}. */
+  Map<JoinPlan.Delayed, String> unstorableResults = new HashMap<>();
+
+  /** The same, as they were when the task was opened. */
+  Map<JoinPlan.Delayed, String> heldBeforeCalls = Map.of();
 
   /** See {@link Task#onLastRecord}. */
   long lastRecordMs = Times.FOREVER_MS;
@@ -114,6 +122,11 @@ final class TaskContext {
     return chosenPlace.orderMs() == Times.NONE
         ? chosenPlace
         : new Lane.Place(timestampMs, chosenPlace.sinceMs());
+  }
+
+  /** Whether the due entries of a stage wait, so that they overtake no {@link HeldRecord}. */
+  boolean holdsEntriesOf(Stage timed) {
+    return !held.isEmpty() && held.stream().anyMatch(record -> record.holdsEntriesOf(timed));
   }
 
   Origin originToStore(String topic, IntSupplier recordBytes) {

@@ -94,6 +94,18 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return into(app.add(label, List.of(output), operator::apply));
   }
 
+  private Node addFunction(String label, Function<OperatorContext, Operator<K, V>> operator) {
+    Node node = add(label, operator);
+    node.results = Node.Results.COMPUTABLE;
+    return node;
+  }
+
+  private Node addFilter(String label, Function<OperatorContext, Operator<K, V>> operator) {
+    Node node = addFunction(label, operator);
+    node.filters = true;
+    return node;
+  }
+
   /** Notes this stream at the node's inputs that it feeds, and returns the node. */
   Node into(Node node) {
     for (int port = 0; port < node.inputs().size(); port++) {
@@ -121,6 +133,9 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   private DescribedStream<K, V> sameValues(Node node, boolean withGrace) {
+    if (node.results == Node.Results.UNKNOWN) {
+      node.results = Node.Results.UNCHANGED;
+    }
     var next = new DescribedStream<>(app, node.output(0), keyCodec, codec, withGrace);
     next.hasForeignValues = hasForeignValues;
     return next;
@@ -160,7 +175,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public KeyedStream<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
     return sameRecords(
-        add(
+        addFilter(
             "filter",
             context ->
                 record -> {
@@ -175,14 +190,15 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public <R> KeyedStream<K, R> map(Function<? super V, ? extends R> function) {
     Objects.requireNonNull(function, "function");
     return newValues(
-        add("map", context -> record -> context.emitIfAny(record, function.apply(record.value()))));
+        addFunction(
+            "map", context -> record -> context.emitIfAny(record, function.apply(record.value()))));
   }
 
   @Override
   public <R> KeyedStream<K, R> mapWithKey(BiFunction<? super K, ? super V, ? extends R> function) {
     Objects.requireNonNull(function, "function");
     return newValues(
-        add(
+        addFunction(
             "mapWithKey",
             context ->
                 record ->
@@ -194,7 +210,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       BiFunction<? super Origin, ? super V, ? extends R> function) {
     Objects.requireNonNull(function, "function");
     Node node =
-        add(
+        addFunction(
             "mapWithOrigin",
             context ->
                 record ->
@@ -208,7 +224,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       Function<? super V, ? extends Iterable<? extends R>> function) {
     Objects.requireNonNull(function, "function");
     return newValues(
-        add(
+        addFilter(
             "flatMap",
             context ->
                 record -> {
@@ -235,7 +251,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public KeyedStream<K, StreamRecord<K, V>> records() {
     Node node =
-        add(
+        addFunction(
             "records",
             context ->
                 record ->
@@ -245,7 +261,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                                 record.keyValue(),
                                 record.value(),
                                 Instant.ofEpochMilli(record.timestampMs()),
-                                record.headers()))));
+                                Element.userHeaders(record.headers())))));
     return new DescribedStream<>(
         app,
         node.output(0),
@@ -278,7 +294,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public KeyedStream<K, V> grace(Duration outOfOrder) {
     long graceMs = Times.of(outOfOrder, 0, "a grace");
     Node node =
-        add(
+        addFunction(
             "grace " + Times.text(graceMs),
             context ->
                 new Operator<>() {
@@ -398,7 +414,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   private <T, R> KeyedStream<K, R> lookUp(Table<K, T> table, Joiner<V, T, R> joiner) {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
     app.requireNoExpiringSource(rows.name());
-    return newValues(
+    Node node =
         into(
             app.add(
                 joiner.type().method() + " " + rows.name(),
@@ -411,7 +427,9 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                                 record,
                                 joiner.apply(record.value(), rows.view().rowFor(context, record)));
                           }
-                        })));
+                        }));
+    node.filters = joiner.type() == Joiner.Type.INNER;
+    return newValues(node);
   }
 
   @Override
@@ -435,15 +453,17 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Objects.requireNonNull(key, "key");
     DescribedGlobalTable<G, T> rows = DescribedGlobalTable.of(table);
     app.requireOwn(rows.app());
-    return newValues(
-        add(
+    Node node =
+        addFunction(
             joiner.type().method() + " global " + rows.topic().name(),
             context ->
                 record ->
                     context.emitIfAny(
                         record,
                         joiner.apply(
-                            record.value(), rows.row(context, key.apply(record.value()))))));
+                            record.value(), rows.row(context, key.apply(record.value())))));
+    node.filters = joiner.type() == Joiner.Type.INNER;
+    return newValues(node);
   }
 
   @Override

@@ -104,7 +104,9 @@ public record DescribedTable<K, V>(
   @Override
   public Table<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
-    return viewOf("filter", (key, row) -> keep.test(row) ? row : null, codec);
+    DescribedTable<K, V> kept = viewOf("filter", (key, row) -> keep.test(row) ? row : null, codec);
+    kept.output().node().filters = true;
+    return kept;
   }
 
   @Override
@@ -119,7 +121,7 @@ public record DescribedTable<K, V>(
     return viewOf("mapWithKey", Objects.requireNonNull(function, "function"), rows);
   }
 
-  private <R> Table<K, R> viewOf(
+  private <R> DescribedTable<K, R> viewOf(
       String label, BiFunction<? super K, ? super V, ? extends R> function, Codec<R> rows) {
     Codec<R> placed =
         rows == codec ? rows : app.inState(name, Objects.requireNonNull(rows, "codec"));

@@ -1,7 +1,9 @@
 package io.gofka.streams.topology;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +105,27 @@ public record Graph(
   /** Several of these share a line. */
   private static boolean isPlain(Vertex vertex) {
     return vertex.inputs().size() == 1 && vertex.changelog().isEmpty();
+  }
+
+  /**
+   * Whether the records of a topic lead to an output or a state that the other version has, too.
+   */
+  public boolean leadsToResultsOf(Graph other, String topic) {
+    Set<String> topics = new HashSet<>(Set.of(topic));
+    Set<Integer> reached = new HashSet<>();
+    for (Vertex vertex : vertices.stream().sorted(Comparator.comparingInt(Vertex::id)).toList()) {
+      if (topics.contains(vertex.reads()) || vertex.inputs().stream().anyMatch(reached::contains)) {
+        reached.add(vertex.id());
+        resultsOf(vertex).forEach(topics::add);
+      }
+    }
+    return other.vertices.stream().flatMap(Graph::resultsOf).anyMatch(topics::contains);
+  }
+
+  /** The topics of {@code send} are unknown, and count as one topic. */
+  private static Stream<String> resultsOf(Vertex vertex) {
+    return Stream.of(vertex.label().equals("send") ? "*" : vertex.writes(), vertex.changelog())
+        .filter(topic -> !topic.isEmpty());
   }
 
   public List<String> internalTopics() {

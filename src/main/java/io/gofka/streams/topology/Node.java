@@ -21,6 +21,15 @@ public final class Node {
    */
   public record Input(Node node, int output, boolean isLookup) {}
 
+  /** What can be known of a node's results for a record that another task processes. */
+  public enum Results {
+    /** The record itself. */
+    UNCHANGED,
+    /** They follow from the record alone, and computing them changes nothing. */
+    COMPUTABLE,
+    UNKNOWN
+  }
+
   private final int id;
   private final String label;
   private final List<Input> inputs;
@@ -43,6 +52,8 @@ public final class Node {
   boolean takesUpdates;
   int concurrency;
   boolean endsTable;
+  Results results = Results.UNKNOWN;
+  boolean filters;
   final List<Feed<?, ?>> feeds = new ArrayList<>();
   boolean isTimed;
   long graceMs;
@@ -123,6 +134,20 @@ public final class Node {
   /** If it {@link #countsLate}: up to this time, a record is treated as if it came in order. */
   public long onTimeUntilMs(long timestampMs) {
     return onTimeUntil.applyAsLong(timestampMs);
+  }
+
+  public Results results() {
+    return results;
+  }
+
+  /** Whether it is meant to leave records out: a filter, a {@code flatMap} or an inner join. */
+  public boolean filters() {
+    return filters;
+  }
+
+  /** Whether the stream of this reader has optional values. */
+  public boolean keepsTombstones() {
+    return takesUpdates;
   }
 
   public boolean readsOrigin() {

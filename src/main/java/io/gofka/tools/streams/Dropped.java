@@ -20,7 +20,7 @@ public record Dropped(String operator, Optional<Integer> vertex, Drops drops, lo
   /** In the order of the graph, and then the operators of other versions. */
   static List<Dropped> of(StoredDrops stored, Optional<AppVersion> version, long timestampMs) {
     Map<String, Drops> left = stored.totals();
-    left.values().removeIf(drops -> drops.late() + drops.skipped() == 0);
+    left.values().removeIf(drops -> drops.late() + drops.skipped() + drops.deadLetters() == 0);
     List<Dropped> rows = new ArrayList<>();
     version
         .map(shown -> OperatorNames.of(shown.graph()))

@@ -5,6 +5,7 @@ import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.InstanceReport;
+import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StoredDrops;
 import io.gofka.streams.task.Drops;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param version the newest that runs; the newest of all when none does
  * @param silent instances that have died, or can't write their reports
+ * @param stop of the last instance that has stopped by itself, unless an instance has started since
  * @param tasks in the order of the graph, each before its standbys
  * @param operators by the id of their vertex; of the instances that run {@code version}
  * @param dropped of all instances, also of those that have stopped
@@ -37,6 +39,7 @@ public record Summary(
     Optional<AppVersion> version,
     List<Instance> running,
     List<Instance> silent,
+    Optional<Stop> stop,
     List<TaskRow> tasks,
     Map<Integer, InstanceReport.Operator> operators,
     List<Dropped> dropped,
@@ -51,6 +54,9 @@ public record Summary(
    * @param ageMs of its last report
    */
   public record Instance(String id, String version, long ageMs) {}
+
+  /** See {@link LastStop}. */
+  public record Stop(String cause, long ageMs) {}
 
   /**
    * A task or a standby.
@@ -123,6 +129,8 @@ public record Summary(
         version,
         instances(running, timestampMs),
         instances(recent.subList(running.size(), recent.size()), timestampMs),
+        app.lastStop()
+            .map(last -> new Stop(last.cause(), Math.max(0, timestampMs - last.timestampMs()))),
         tasks,
         operators,
         Dropped.of(drops, version, timestampMs),
@@ -227,9 +235,13 @@ public record Summary(
     return Math.max(stored(Drops::late), reported(InstanceReport.Task::late));
   }
 
-  /** As {@link #late()}. */
+  public long deadLetters() {
+    return stored(Drops::deadLetters);
+  }
+
+  /** As {@link #late()}, without the dead letters. */
   public long skipped() {
-    return Math.max(stored(Drops::skipped), reported(InstanceReport.Task::skipped));
+    return Math.max(stored(Drops::skipped), reported(InstanceReport.Task::skipped) - deadLetters());
   }
 
   /** As {@link #late()}, of one operator. */

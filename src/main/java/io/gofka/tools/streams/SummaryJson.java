@@ -30,6 +30,7 @@ public final class SummaryJson {
             .put("dropped", array(app.dropped(), SummaryJson::of))
             .put("notes", new JsonArray(app.notes()));
     app.version().ifPresent(version -> json.put("version", version.hash()));
+    app.stop().ifPresent(stop -> json.put("stopAgeMs", stop.ageMs()));
     app.holder()
         .ifPresent(
             holder ->
@@ -45,11 +46,13 @@ public final class SummaryJson {
   /**
    * With the graph and these of its tasks.
    *
-   * @param withProblems whether to tell why a task is stuck, which may quote a record
+   * @param withProblems whether to tell why a task is stuck or an instance has stopped, which may
+   *     quote a record
    */
   public static JsonObject of(Summary app, List<TaskRow> tasks, boolean withProblems) {
-    return brief(app)
-        .put(
+    JsonObject json = brief(app);
+    app.stop().filter(any -> withProblems).ifPresent(stop -> json.put("stopCause", stop.cause()));
+    return json.put(
             "subtopologies",
             app.version().map(version -> subtopologies(app, version)).orElse(new JsonArray()))
         .put(
@@ -70,6 +73,7 @@ public final class SummaryJson {
             .put("operator", row.operator())
             .put("late", row.drops().late())
             .put("skipped", row.drops().skipped())
+            .put("deadLetters", row.drops().deadLetters())
             .put("lastTimestampMs", row.drops().lastMs())
             .put("lastAgeMs", row.ageMs());
     row.vertex().ifPresent(id -> json.put("id", id));

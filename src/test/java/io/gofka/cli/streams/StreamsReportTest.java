@@ -2,16 +2,19 @@ package io.gofka.cli.streams;
 
 import static io.gofka.streams.status.Shop.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.InstanceReport.Operator;
+import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Shop;
 import io.gofka.streams.status.StoredDrops;
 import io.gofka.streams.task.Drops;
 import io.gofka.streams.topology.TaskId;
 import io.gofka.tools.streams.Summary;
+import io.gofka.tools.streams.SummaryJson;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -54,29 +57,33 @@ class StreamsReportTest {
   void stoppedApplicationIsShownWithItsTotalsAndTheGraceRoundedUp() {
     var first =
         Map.of(
-            "aggregate hourly", new Drops(1_000, 0, Shop.NOW_MS - 90_000, 6_000),
-            "keyBy by-customer", new Drops(0, 3, Shop.NOW_MS - 5_000, 0),
-            "aggregate\nold", new Drops(1, 0, Shop.NOW_MS - 7_200_000, 7_200_001));
+            "aggregate hourly", new Drops(1_000, 0, 0, Shop.NOW_MS - 90_000, 6_000),
+            "keyBy by-customer", new Drops(0, 3, 2, Shop.NOW_MS - 5_000, 0),
+            "aggregate\nold", new Drops(1, 0, 0, Shop.NOW_MS - 7_200_000, 7_200_001));
     var second =
         Map.of(
-            "aggregate hourly", new Drops(2, 0, Shop.NOW_MS - 600_000, 130_000),
-            "sorted never-late", new Drops(0, 0, 0, 9_000));
+            "aggregate hourly", new Drops(2, 0, 0, Shop.NOW_MS - 600_000, 130_000),
+            "sorted never-late", new Drops(0, 0, 0, 0, 9_000));
     var drops =
         new StoredDrops(
             List.of(new StoredDrops.Opening("a", first), new StoredDrops.Opening("b", second)),
             Optional.empty());
-    Summary app = Summary.of(Shop.readerOf().application(), drops, 0, Shop.NOW_MS);
+    var stop = Shop.RECORDS.stop(new LastStop("map fails:\nbad order", Shop.NOW_MS - 4_000));
+    Summary app = Summary.of(Shop.readerOf(stop).application(), drops, 0, Shop.NOW_MS);
     StringWriter text = new StringWriter();
 
     StreamsReport.printList(List.of(app), new PrintWriter(text));
     StreamsReport.print(app, new PrintWriter(text));
+    assertFalse(SummaryJson.of(app, List.of(), false).encode().contains("bad order"));
 
     assertEquals(
         """
         APPLICATION  INSTANCES  TASKS  LAG   LATE  STATE
         shop                 0      4    -  1,003  stopped
         shop: no instance runs, 4 tasks
+        An instance stopped 4 s ago: map fails:\\u000abad order
         The tasks have skipped 3 records, for lack of a key or a value, or by the failure policy.
+        The tasks have written 2 dead letters.
 
         OPERATOR                         RECORDS   LATE
         orders (2 partitions)
@@ -85,11 +92,11 @@ class StreamsReportTest {
           aggregate hourly, tumbling 1h           1,002
             results, map, to totals
 
-        Late and skipped records since the first start or the last reset:
-        OPERATOR                             LATE  SKIPPED  LAST            ENOUGH GRACE
-        keyBy by-customer                       0        3  5 s ago         -
-        aggregate hourly                    1,002        0  1 min 30 s ago  3m
-        aggregate\\u000aold (other version)      1        0  2 h ago         3h
+        Dropped records since the first start or the last reset:
+        OPERATOR                             LATE  SKIPPED  DEAD LETTERS  LAST            ENOUGH GRACE
+        keyBy by-customer                       0        3             2  5 s ago         -
+        aggregate hourly                    1,002        0             0  1 min 30 s ago  3m
+        aggregate\\u000aold (other version)      1        0             0  2 h ago         3h
         With that grace on each stream before the operator, no record would have been late.
         """,
         text.toString());

@@ -17,15 +17,20 @@ import java.util.stream.Stream;
  * @param outages by application; an outage from the scenario's start on is a late start
  * @param denied the applications that may not read the topic {@code APP.streams} of any other
  * @param withoutGrace the applications that don't call {@code grace} on their inputs
+ * @param committingSlowly the applications whose transactions take {@link #SLOW_COMMIT_MS}
  */
 record Chain(
     Map<Integer, Link> links,
     Map<Integer, List<Outage>> outages,
     List<SlowPartition> slow,
     Set<Integer> denied,
-    Set<Integer> withoutGrace) {
+    Set<Integer> withoutGrace,
+    Set<Integer> committingSlowly) {
   /** All applications run from start to end. */
-  static final Chain PLAIN = new Chain(Map.of(), Map.of(), List.of(), Set.of(), Set.of());
+  static final Chain PLAIN = new Chain(Map.of(), Map.of(), List.of(), Set.of(), Set.of(), Set.of());
+
+  /** Enough for a writer to publish a time, and for a reader to use it. */
+  static final long SLOW_COMMIT_MS = 5_000;
 
   /** A reader waits this long for a writer that is down. */
   static final long MAX_WAIT_MS = Duration.ofHours(1).toMillis();
@@ -84,24 +89,34 @@ record Chain(
   }
 
   Chain withLinks(Map<Integer, Link> changed) {
-    return new Chain(changed, outages, slow, denied, withoutGrace);
+    return new Chain(changed, outages, slow, denied, withoutGrace, committingSlowly);
   }
 
   Chain withOutages(Map<Integer, List<Outage>> changed) {
-    return new Chain(links, changed, slow, denied, withoutGrace);
+    return new Chain(links, changed, slow, denied, withoutGrace, committingSlowly);
   }
 
   Chain withSlow(List<SlowPartition> changed) {
-    return new Chain(links, outages, changed, denied, withoutGrace);
+    return new Chain(links, outages, changed, denied, withoutGrace, committingSlowly);
+  }
+
+  Chain withSlowCommits(Set<Integer> changed) {
+    return new Chain(links, outages, slow, denied, withoutGrace, changed);
   }
 
   Chain withDenied(Set<Integer> changed) {
-    return new Chain(links, outages, slow, changed, withoutGrace);
+    return new Chain(links, outages, slow, changed, withoutGrace, committingSlowly);
   }
 
   @Override
   public String toString() {
-    return "links %s, outages %s, %s, denied %s, without grace %s"
-        .formatted(new TreeMap<>(links), new TreeMap<>(outages), slow, denied, withoutGrace);
+    return "links %s, outages %s, %s, denied %s, without grace %s, committing slowly %s"
+        .formatted(
+            new TreeMap<>(links),
+            new TreeMap<>(outages),
+            slow,
+            denied,
+            withoutGrace,
+            committingSlowly);
   }
 }

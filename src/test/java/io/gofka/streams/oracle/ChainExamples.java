@@ -60,7 +60,8 @@ final class ChainExamples {
             Map.of(),
             List.of(new SlowPartition("s0", 0, 5_000)),
             Set.of(),
-            Set.of(0)));
+            Set.of(0),
+            Set.of()));
   }
 
   /** Two writers copy live records into one topic. The second is down for 58 minutes. */

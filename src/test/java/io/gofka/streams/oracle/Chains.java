@@ -61,7 +61,13 @@ final class Chains {
             : new Scenario.Timing(timing.originMs(), timing.graceMs(), Optional.empty()),
         cluster,
         false,
-        new Chain(links(), outages, slowPartitions(cluster), denied(), withoutGrace()));
+        new Chain(
+            links(),
+            outages,
+            slowPartitions(cluster),
+            denied(),
+            withoutGrace(),
+            oneIn(5) ? Set.of(0) : Set.of()));
   }
 
   private Step withoutExtraGrace(Step step) {

@@ -68,4 +68,11 @@ class ChainsOracleTest {
     check(scenario);
     check(scenario.in(scenario.chain().withDenied(Set.of(2))));
   }
+
+  @Test
+  void timeOfTheWriterCountsOnlyAfterItsCommit() {
+    Scenario scenario = ChainExamples.keysChangedByUnevenTasks();
+
+    check(scenario.in(scenario.chain().withSlowCommits(Set.of(0))));
+  }
 }

@@ -100,6 +100,9 @@ final class Execution {
         scenario.cluster().instances(),
         scenario.chain().outagesOf(application),
         (app, service) -> new Wiring(scenario, app, service).describe(application));
+    if (scenario.chain().committingSlowly().contains(application)) {
+      deployment.delayTransactions("app" + application, Chain.SLOW_COMMIT_MS);
+    }
     if (scenario.chain().denied().contains(application)) {
       scenario.applications().stream()
           .filter(other -> other != application)

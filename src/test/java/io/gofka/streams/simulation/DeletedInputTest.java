@@ -11,9 +11,14 @@ import io.gofka.client.Topic;
 import io.gofka.common.TopicPartition;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.streams.Streams;
+import io.gofka.streams.state.HeapStore;
+import io.gofka.streams.status.LastStop;
+import io.gofka.streams.status.StatusReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,6 +70,7 @@ class DeletedInputTest {
       scene.start(app);
       scene.pass(10);
       scene.assertAllStop("gofka groups reset shop --topic in --partition 0,2 --to +0");
+      assertEquals(scene.failures(), storedCause().stream().toList());
       scene.closeAll();
     }
     assertEquals(List.of("a1", "a2", "a3"), scene.output);
@@ -73,6 +79,7 @@ class DeletedInputTest {
     resetToEarliest("in", 2);
     runAndClose(app);
     assertEquals(List.of("a1", "a2", "a3", "a4"), scene.output);
+    assertEquals(Optional.empty(), storedCause());
   }
 
   @Test
@@ -170,5 +177,43 @@ class DeletedInputTest {
     scene.pass(10);
 
     scene.assertAllStop("gofka groups reset shop --topic in --partition 1 --to POSITION");
+  }
+
+  @Test
+  void changelogWithoutItsFirstRecordsStopsOnlyAnInstanceThatNeedsThem() {
+    countByValue(app.partitions("by-value", 1));
+    var folder = new HeapStore();
+    scene.start(app, folder);
+    send(0, "a", "a", "a", "b");
+    scene.closeAll();
+    SimulatedLog changelog = scene.log(Topic.ofStrings("shop.n.changelog"), 0);
+    changelog.deleteBefore(changelog.ends().highWatermark() - 2);
+    scene.output.clear();
+    scene.start(app, folder);
+    send(0, "b");
+    scene.pass(10);
+    scene.assertRuns();
+    scene.closeAll();
+
+    send(0, "a", "b");
+    scene.start(app);
+    scene.pass(10);
+    scene.assertAllStop("acceptLostState(\"shop.n.changelog\")");
+    scene.closeAll();
+    assertEquals(List.of("b2"), scene.output);
+
+    scene.mayHaveLostState = Set.of("shop.n.changelog");
+    runAndClose(app);
+
+    assertEquals(List.of("b2", "a1", "b3"), scene.output);
+  }
+
+  private Optional<String> storedCause() {
+    var reader = new StatusReader(Shop.NAME);
+    SimulatedLog status = scene.log(Topic.ofStrings("shop.streams"), 0);
+    status
+        .history(0, status.ends().highWatermark())
+        .forEach(record -> reader.add(record.key(), record.value()));
+    return reader.application().lastStop().map(LastStop::cause);
   }
 }

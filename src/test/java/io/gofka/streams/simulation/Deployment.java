@@ -104,10 +104,20 @@ public final class Deployment {
 
   /** The application may neither describe nor read the topic. */
   public void forbid(String application, String topic) {
-    applications.stream()
+    clusterOf(application).forbid(topic);
+  }
+
+  /** Each transaction of the application waits so long before it writes anything. */
+  public void delayTransactions(String application, long delayMs) {
+    clusterOf(application).transactionDelayMicros = delayMs * MILLIS;
+  }
+
+  private SimulatedCluster clusterOf(String application) {
+    return applications.stream()
         .map(Application::cluster)
         .filter(own -> own.application().equals(application))
-        .forEach(own -> own.forbid(topic));
+        .findAny()
+        .orElseThrow();
   }
 
   /** Removes all that the settings of each topic allow. */

@@ -8,11 +8,14 @@ import io.gofka.client.Codec;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.Within;
+import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -233,5 +236,74 @@ class ForeignPartitionerTest {
 
     scene.assertRuns();
     assertEquals(List.of("1"), scene.output);
+  }
+
+  private static String unlessNoise(String value) {
+    return value.equals("noise") ? null : value;
+  }
+
+  private static KeyedStream<String, String> withoutNoise(
+      KeyedStream<String, String> all, String operator) {
+    return switch (operator) {
+      case "filter" -> all.map(String::strip).filter(value -> unlessNoise(value) != null);
+      case "map" -> all.map(ForeignPartitionerTest::unlessNoise);
+      case "origin" ->
+          all.mapWithOrigin(
+              (origin, value) ->
+                  origin.partition() == Partitioner.FOREIGN.of("k0") ? unlessNoise(value) : value);
+      default -> withoutNoise(all, "filter").mapAsync(1, value -> Uni.createFrom().item(value));
+    };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"filter", "map", "origin", "mapAsync"})
+  void aggregateStopsOnlyIfTheRecordsInAnotherPartitionReachIt(String operator) {
+    List<String> peeked = new ArrayList<>();
+    withoutNoise(app.stream(IN).peek((key, value) -> peeked.add(value)), operator)
+        .aggregate("n", count())
+        .changes()
+        .map(n -> "" + n.after())
+        .to(OUT);
+    startThree(app);
+    for (int round = 0; round < 2; round++) {
+      scene.send(IN.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
+      write(IN, Partitioner.THIRD, 0, 1);
+    }
+    scene.pass(5);
+
+    scene.assertRuns();
+    assertEquals(List.of("noise", "k0", "noise", "k0"), peeked);
+
+    write(IN, Partitioner.FOREIGN, 0, 1);
+    scene.pass(30);
+
+    scene.assertAllStop("is also in in-" + Partitioner.THIRD.of("k0"));
+    assertEquals(List.of("1", "2"), scene.output);
+  }
+
+  @Test
+  void joinDoesNotMissAPartnerThatIsFilteredOut() {
+    join(
+        app.stream(IN),
+        withoutNoise(app.stream(ROWS), "filter")
+            .withCodec(Codec.string())
+            .aggregate("last", Aggregate.last()));
+    scene.send(ROWS.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
+    write(IN, Partitioner.USUAL, 0, 1);
+    startThree(app);
+
+    scene.assertRuns();
+    assertEquals(List.of("missed"), scene.output);
+  }
+
+  @Test
+  void aggregateRunsIfAFilterBehindACallMayDropTheOtherRecords() {
+    withoutNoise(app.stream(IN).mapAsync(1, value -> Uni.createFrom().item(value)), "filter")
+        .aggregate("n", count());
+    scene.send(IN.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
+    write(IN, Partitioner.THIRD, 0, 1);
+    startThree(app);
+
+    scene.assertRuns();
   }
 }

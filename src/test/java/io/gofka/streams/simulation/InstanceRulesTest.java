@@ -420,7 +420,7 @@ class InstanceRulesTest {
     RunningStreams running =
         Instance.start(
             topology,
-            new InstanceOptions(0, Optional.empty(), startAt, OptionalLong.of(100), 2),
+            new InstanceOptions(0, Optional.empty(), startAt, OptionalLong.of(100), 2, Set.of()),
             new SimulatedAccess(process, cluster),
             process,
             application -> new StoreOpener.Opened(store, Optional.empty()));

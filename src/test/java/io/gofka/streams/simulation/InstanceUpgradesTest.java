@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -304,8 +305,23 @@ class InstanceUpgradesTest {
   }
 
   @Test
-  void recordsThatAWithdrawnVersionLeavesAreAProblemUntilTheyAreRead() {
+  void recordsThatAWithdrawnVersionLeavesStopAVersionWhoseResultsLackThem() {
     RunningStreams old = start(app -> app.stream(IN).repartition("b").to(OUT));
+    awaitCheckOfUnusedTopics();
+    start(parsingBehind("a"));
+    send(10, "bad");
+    latest.kill();
+    awaitCheckOfUnusedTopics();
+    awaitCheckOfUnusedTopics();
+
+    assertStops(old, "records wait in " + Shop.NAME + ".a.repartition");
+    start(InstanceUpgradesTest::emptyingA);
+    assertEquals(10, written);
+  }
+
+  @Test
+  void recordsThatAWithdrawnVersionLeavesForItsOwnOutputAreAProblemUntilTheyAreRead() {
+    RunningStreams old = start(app -> app.stream(IN).peek((key, value) -> written++));
     awaitCheckOfUnusedTopics();
     start(parsingBehind("a"));
     send(10, "bad");
@@ -453,7 +469,8 @@ class InstanceUpgradesTest {
     RunningStreams running =
         Instance.start(
             topology,
-            new InstanceOptions(0, Optional.empty(), Position.earliest(), OptionalLong.of(100), 2),
+            new InstanceOptions(
+                0, Optional.empty(), Position.earliest(), OptionalLong.of(100), 2, Set.of()),
             new SimulatedAccess(latest, cluster),
             latest,
             application -> new StoreOpener.Opened(new HeapStore(), Optional.empty()));

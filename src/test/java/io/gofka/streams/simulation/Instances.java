@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** The machines of an application, and whether its tasks have come to rest on them. */
 final class Instances {
@@ -41,7 +42,8 @@ final class Instances {
             Optional.of(name).filter(any -> isStatic),
             Position.earliest(),
             machines.size() % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(100),
-            parallelism);
+            parallelism,
+            Set.of());
     Machine machine =
         new Machine(
             name,

@@ -32,10 +32,11 @@ class MissedTombstonesTest {
 
   private final Scene scene = new Scene(0, 1);
   private final Streams app = Streams.named(Shop.NAME);
+  private String policy = "compact";
 
   private Scene.Started startWithRows(Table<String, String> rows) {
     scene.cluster.create(
-        ROWS.name(), 1, Map.of("cleanup.policy", "compact", "delete.retention.ms", "200000"));
+        ROWS.name(), 1, Map.of("cleanup.policy", policy, "delete.retention.ms", "200000"));
     rows.changes().map(change -> change.key() + "=" + change.after()).to(OUT);
     IntStream.range(0, 1_100).forEach(number -> write("b" + number, "more than a page of a scan"));
     List.of("a", "gone").forEach(key -> write(key, "old"));
@@ -108,5 +109,29 @@ class MissedTombstonesTest {
     scene.assertRuns();
     assertEquals(List.of("a=new"), scene.output);
     assertEquals(Optional.of("old"), scene.answer(instance.running().get(rows, "gone")));
+  }
+
+  @Test
+  void instanceStopsAlsoIfThePolicyIncludesDelete() {
+    policy = "compact,delete";
+
+    instanceStopsAtItsStartUntilTheTombstoneIsWrittenAgain(false);
+  }
+
+  @Test
+  void rowsThatRetentionHasRemovedDoNotCountAsDeleted() {
+    policy = "compact,delete";
+    startWithRows(app.table(ROWS));
+
+    scene.closeAll();
+
+    write("b0", "replaced");
+    write("b0", "new");
+    outlastTombstones();
+    scene.log(ROWS, 0).deleteBefore(500);
+    scene.start(app);
+    scene.pass(10);
+
+    scene.assertRuns();
   }
 }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A simulated cluster in which a test causes each event itself, and instances may stop. */
@@ -43,6 +44,7 @@ final class Scene {
   final List<String> output = new ArrayList<>();
 
   Position startAt = Position.earliest();
+  Set<String> mayHaveLostState = Set.of();
   private final List<Started> instances = new ArrayList<>();
 
   Scene(long seed, int partitions, Topic<?, ?>... topics) {
@@ -75,7 +77,8 @@ final class Scene {
     RunningStreams running =
         Instance.start(
             topology,
-            new InstanceOptions(0, Optional.empty(), startAt, OptionalLong.empty(), 2),
+            new InstanceOptions(
+                0, Optional.empty(), startAt, OptionalLong.empty(), 2, mayHaveLostState),
             new SimulatedAccess(process, cluster),
             process,
             application -> new StoreOpener.Opened(store, Optional.empty(), () -> {}));

@@ -51,6 +51,9 @@ final class SimulatedCluster {
   private final Set<String> forbidden = new HashSet<>();
   private final SimulatedGroup group;
 
+  /** Each transaction of this application waits so long before it writes anything. */
+  long transactionDelayMicros;
+
   /**
    * @param committed is told each record of each topic when it is decided that it counts
    */

@@ -61,7 +61,13 @@ final class SimulatedCommits implements Commits {
       throw new Violation("a producer is initialized at first and after a failure", "" + process);
     }
     Attempt attempt = new Attempt(records, offsets);
-    return alone(attempt::run);
+    long delayMicros = cluster.transactionDelayMicros;
+    return alone(
+        () ->
+            delayMicros == 0
+                ? attempt.run()
+                : Future.<Void>future(over -> process.after(delayMicros, over::complete))
+                    .compose(over -> attempt.run()));
   }
 
   private <T> Future<T> alone(Supplier<Future<T>> action) {

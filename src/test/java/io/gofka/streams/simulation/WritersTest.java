@@ -16,6 +16,8 @@ import io.gofka.common.TopicPartition;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyContext;
+import io.gofka.streams.Processor;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.task.TimeHeader;
@@ -25,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long the windows of the application {@code second} wait for the writer of its input. */
 @InCi
@@ -291,6 +295,79 @@ class WritersTest {
     chain.runUntil("09:40");
     assertTrue(chain.records("first.all.repartition").size() - marks <= 8, "each task, twice");
     assertTrue(chain.statusRecords("first", "times").size() - times <= 8);
+  }
+
+  /** Emits 1 a second after a key's last record. */
+  private record Debouncing(boolean passesRecordsOn)
+      implements Processor<String, Long, Long, Long> {
+    @Override
+    public void onRecord(Long number, KeyContext<String, Long, Long> key) {
+      key.emit(passesRecordsOn ? number : null);
+      key.setWallClockTimer("quiet", ofSeconds(1));
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, Long, Long> key) {
+      key.emit(1L);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resultsOfWallClockTimersDoNotWaitForTheTimeOfOldInput(boolean isBehindKeyBy) {
+    Streams app = Streams.named("first");
+    var results =
+        app.stream(numbers("in"))
+            .process("p", Codec.int64(), new Debouncing(false))
+            .withCodec(Codec.int64());
+    (isBehindKeyBy ? results.keyBy("all", any -> "all", Codec.string()) : results)
+        .records()
+        .map(record -> record.value() + record.headers().size())
+        .to(numbers("mid"));
+    chain.send(0, at("02:00"));
+    chain.start(app);
+    chain.start(second);
+
+    assertCompleteAt("09:09");
+    assertEquals(List.of(), chain.records("mid").get(0).headers());
+  }
+
+  @Test
+  void resultsOfWallClockTimersDoNotMakeOldRecordsOfTheSameOutputLate() {
+    Streams app = Streams.named("first");
+    app.stream(numbers("in")).process("p", Codec.int64(), new Debouncing(true)).to(numbers("mid"));
+    chain.send(0, at("02:00"));
+    chain.start(app);
+    chain.start(second);
+    chain.runUntil("09:04");
+    chain.send(0, at("02:04"));
+    chain.runUntil("09:09");
+
+    assertEquals(0, chain.total("late"));
+    assertEquals(2, chain.total("out"));
+    chain.records("mid").forEach(record -> assertEquals(1, record.headers().size()));
+  }
+
+  @Test
+  void writerWhoseOffsetsAreSetBackIsAwaitedAndOnlyItsRepeatsAreLate() {
+    Streams copier = Streams.named("first");
+    copier.stream(numbers("in")).to(numbers("mid"));
+    chain.start(copier);
+    chain.start(summing("second", "mid", 1, "out"));
+    chain.sendUntil("09:03:30");
+    long repeats = chain.sent / 2;
+    chain.stop("first");
+    var setBack = new TopicPartition("in", 0);
+    chain.clusterOf("first").offsets().reset(setBack, 0);
+    chain.cluster.log(setBack).slowDown(5 * World.SECONDS);
+    chain.start(copier);
+    chain.sendUntil("09:07");
+    chain.runUntil("09:13");
+
+    assertEquals(chain.sent + repeats, chain.total("out") + chain.total("late"));
+    chain
+        .records("late")
+        .forEach(record -> assertTrue(record.timestampMs() < at("09:03").toEpochMilli()));
   }
 
   private void assertStatus(String part) {

@@ -20,7 +20,7 @@ class DropReaderTest {
   }
 
   private static Map<String, Drops> late(long records, long lastMs, long graceMs) {
-    return Map.of("aggregate hourly", new Drops(records, 0, lastMs, graceMs));
+    return Map.of("aggregate hourly", new Drops(records, 0, 0, lastMs, graceMs));
   }
 
   @Test

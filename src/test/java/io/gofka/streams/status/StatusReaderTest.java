@@ -53,7 +53,13 @@ class StatusReaderTest {
             .application();
     assertEquals(
         new Application(
-            "shop", Optional.of(Shop.ID), List.of(VERSION), List.of(last), List.of(), List.of()),
+            "shop",
+            Optional.of(Shop.ID),
+            List.of(VERSION),
+            List.of(last),
+            Optional.empty(),
+            List.of(),
+            List.of()),
         app);
   }
 

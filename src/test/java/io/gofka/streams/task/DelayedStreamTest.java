@@ -408,8 +408,9 @@ class DelayedStreamTest {
   }
 
   @Test
-  void resultOfACallThatIsNotPlainStopsTheTask() {
-    OwnedTask owner = started(counting(DelayedStreamTest::calling, 1));
+  void resultOfACallThatIsNotPlainStopsTheTaskIfItsInputCannotWait() {
+    var owner = new OwnedTask(counting(DelayedStreamTest::calling, 2));
+    owner.fetch("app.again.repartition");
     owner.fetch("in", "k=X@5");
 
     assertStops(() -> owner.runWithCalls(Task.Mode.ALL), "AtomicReference");
@@ -423,7 +424,7 @@ class DelayedStreamTest {
   void testDriverStopsWhereAnInstanceWould() {
     for (Streams version :
         List.of(
-            counting(DelayedStreamTest::calling, 1),
+            counting(DelayedStreamTest::calling, 2),
             counting(in -> in.map(DelayedStreamTest::mixed), 2))) {
       var driver = TestDriver.start(version, Instant.EPOCH);
       driver.send(IN.record("k", "a"));
@@ -435,12 +436,16 @@ class DelayedStreamTest {
 
   @Test
   void testDriverGoesOnWhereAnInstanceWouldHoldTheInput() {
-    var driver =
-        TestDriver.start(counting(in -> in.map(DelayedStreamTest::mixed), 1), Instant.EPOCH);
-    driver.send(IN.record("k", "X"));
-    driver.send(IN.record("k", "X"));
+    for (Streams version :
+        List.of(
+            counting(DelayedStreamTest::calling, 1),
+            counting(in -> in.map(DelayedStreamTest::mixed), 1))) {
+      var driver = TestDriver.start(version, Instant.EPOCH);
+      driver.send(IN.record("k", "X"));
+      driver.send(IN.record("k", "X"));
 
-    assertEquals(list("X:null X:1"), driver.take(OUT).stream().map(StreamRecord::value).toList());
+      assertEquals(list("X:null X:1"), driver.take(OUT).stream().map(StreamRecord::value).toList());
+    }
   }
 
   /** As with {@code java Program.java}, the thread's class loader doesn't know the program. */

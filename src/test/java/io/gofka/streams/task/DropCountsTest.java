@@ -54,9 +54,9 @@ class DropCountsTest {
 
     assertEquals(
         Map.of(
-            "sorted sorted", new Drops(1, 0, NOW_MS, 10),
-            "map after in #2", new Drops(0, 1, NOW_MS, 0),
-            "in", new Drops(0, 1, NOW_MS, 0)),
+            "sorted sorted", new Drops(1, 0, 0, NOW_MS, 10),
+            "map after in #2", new Drops(0, 1, 0, NOW_MS, 0),
+            "in", new Drops(0, 1, 0, NOW_MS, 0)),
         drops(app, "a=1@100", "a=bad@20", "a=2@90", "a=null@100"));
   }
 
@@ -128,8 +128,8 @@ class DropCountsTest {
     assertEquals(Map.of(), drops(app, "a=x@104", "a=x@70"));
     assertEquals(
         Map.of(
-            "aggregate w", new Drops(0, 0, 0, 26),
-            "keyBy by", new Drops(0, 1, NOW_MS, 0)),
+            "aggregate w", new Drops(0, 0, 0, 0, 26),
+            "keyBy by", new Drops(0, 1, 0, NOW_MS, 0)),
         drops(app, "a=x@105", "a=x@70", "a=none@1"));
   }
 
@@ -140,7 +140,7 @@ class DropCountsTest {
     task.fetch("other", "b=x@50");
     task.fetch("in", "a=x@100", "a=x@40");
 
-    assertEquals(Map.of("sorted s", new Drops(1, 0, NOW_MS, 60)), drops(app, task));
+    assertEquals(Map.of("sorted s", new Drops(1, 0, 0, NOW_MS, 60)), drops(app, task));
   }
 
   @Test

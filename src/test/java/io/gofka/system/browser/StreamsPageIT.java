@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.streams.Aggregate;
@@ -62,9 +63,10 @@ class StreamsPageIT {
   }
 
   @Test
-  void stoppedApplicationShowsItsLateAndSkippedRecords() {
+  void stoppedApplicationShowsItsCauseAndItsDroppedRecords() {
     Topic<String, String> visits = Topic.ofStrings("visits");
     Streams app = Streams.named("site").idleAfter(Duration.ofDays(36_500));
+    app.requireKeys().onFailure(FailurePolicy.deadLetter("visits.dead").retries(0));
     app.stream(visits)
         .grace(Duration.ofSeconds(5))
         .aggregate("hourly", Windows.tumbling(Duration.ofHours(1)), Aggregate.count());
@@ -73,24 +75,30 @@ class StreamsPageIT {
       kafka.admin().ensureTopic(visits.name(), 1).await().atMost(LIMIT);
       kafka.send(visits.record("ann", "/").timestamp(hour.plusSeconds(200))).await().atMost(LIMIT);
       kafka.send(visits.record("bob", "/").timestamp(hour.minusSeconds(1))).await().atMost(LIMIT);
+      kafka.admin().ensureTopic("visits.dead", 1).await().atMost(LIMIT);
+      kafka.send(visits.record(null, "/").timestamp(hour)).await().atMost(LIMIT);
       kafka.send(visits.tombstone("ann").timestamp(hour)).await().atMost(LIMIT);
       RunningStreams running = app.on(kafka).start();
       Await.until(
           "all is read",
-          () -> running.status().tasks().stream().anyMatch(task -> task.processed() == 3));
+          () -> running.status().tasks().stream().anyMatch(task -> task.processed() == 4));
       running.close();
+      Streams changed = Streams.named("site");
+      changed.stream(visits).aggregate("hourly", Aggregate.count());
+      changed.on(kafka).start().closed().onFailure().recoverWithNull().await().atMost(LIMIT);
     }
 
     BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/site");
 
     BROWSER.see("site: no instance runs");
-    BROWSER.see("Late and skipped records");
+    BROWSER.see("ago: This version of site can't use the state");
+    BROWSER.see("Dropped records");
     assertEquals(
-        "visits|–|1|–, aggregate hourly|1|–|4m",
+        "visits|–|1|–|–, aggregate hourly|1|–|1|4m",
         BROWSER.run(
             """
             return [...document.querySelectorAll('.dropped tbody tr')]
-              .map(row => [...row.cells].slice(0, 4).map(cell => cell.textContent).join('|')).join(', ');
+              .map(row => [...row.cells].slice(0, 5).map(cell => cell.textContent).join('|')).join(', ');
             """));
   }
 

@@ -1,0 +1,144 @@
+package io.gofka.streams.simulation;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.client.Codec;
+import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyContext;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Processor;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Windows;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Results of calls, windows and timers that can't be stored, and join their own count. */
+@InCi
+@ExtendWith(QuietLogs.class)
+class UnstorableValuesTest {
+  private static final Topic<String, String> IN = Topic.ofStrings("in");
+  private static final int PARTITIONS = 3;
+  private static final int RECORDS = 30;
+
+  private record Echo(boolean byWallClock) implements Processor<String, String, Long, String> {
+    @Override
+    public void onRecord(String value, KeyContext<String, Long, String> key) {
+      if (byWallClock) {
+        key.setWallClockTimer(value, ofSeconds(1));
+      } else {
+        key.setTimer(value, key.timestamp().plusMillis(1));
+      }
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<String, Long, String> key) {
+      key.emit(name);
+    }
+  }
+
+  private static KeyedStream<String, String> behind(
+      String operator, KeyedStream<String, String> values) {
+    return switch (operator) {
+      case "call" -> values.mapAsync(4, value -> Uni.createFrom().item(value));
+      case "window" ->
+          values
+              .withCodec(Codec.string())
+              .aggregate("w", Windows.tumbling(ofSeconds(1)), Aggregate.last())
+              .results()
+              .map(window -> window.value());
+      default -> values.process("p", Codec.int64(), new Echo(operator.equals("clock")));
+    };
+  }
+
+  private static Streams counting(String operators) {
+    Streams app = Streams.named(Shop.NAME).idleAfter(ofSeconds(10));
+    KeyedStream<String, String> values =
+        app.stream(IN).grace(Duration.ZERO).filter(value -> !value.isEmpty());
+    for (String operator : operators.split(" ")) {
+      values = behind(operator, values);
+    }
+    KeyedStream<String, StringBuilder> unstorable = values.map(StringBuilder::new);
+    var counts =
+        unstorable
+            .map(Object::toString)
+            .withCodec(Codec.string())
+            .keyBy("next", number -> keyOf(Integer.parseInt(number) + 1), Codec.string())
+            .aggregate("n", Aggregate.count());
+    unstorable.leftJoin(counts, (number, count) -> number + ":" + count).to(Scene.OUT);
+    return app;
+  }
+
+  private static String keyOf(int number) {
+    return "" + number % 5;
+  }
+
+  private static NewRecord record(int number) {
+    return IN.record(keyOf(number), "" + number)
+        .partition(Deployment.partitionOf(keyOf(number), PARTITIONS));
+  }
+
+  /** Each record counts for the key of the next record. */
+  private static void assertExact(Scene scene, int records) {
+    scene.assertRuns();
+    List<String> expected = new ArrayList<>();
+    for (int number = 0; number < records; number++) {
+      expected.add(number + ":" + (number == 0 ? null : (number + 4) / 5));
+    }
+    assertEquals(expected.stream().sorted().toList(), scene.output.stream().sorted().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"call", "window", "timer", "clock", "call window", "timer call", "clock call"})
+  void liveRecordsSeeAllEarlierRecords(String operators) {
+    var scene = new Scene(0, PARTITIONS, IN);
+    scene.start(counting(operators));
+    scene.pass(5);
+    for (int number = 0; number < 7; number++) {
+      scene.append(record(number));
+      scene.pass(15);
+    }
+
+    assertExact(scene, 7);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"call", "call call", "window", "timer", "call window", "timer call"})
+  void backlogSeesAllEarlierRecordsAmongFaults(String operators) {
+    Seeds.of(1, 2, 0)
+        .forEach(
+            seed -> {
+              var scene = new Scene(seed, PARTITIONS, IN);
+              for (int number = 0; number < RECORDS; number++) {
+                scene.append(record(number).timestamp(Instant.ofEpochSecond(number)));
+              }
+              // A join doesn't wait for the results of windows that only silence closes.
+              for (int partition = 0; partition < PARTITIONS; partition++) {
+                scene.append(
+                    IN.record("end" + partition, "")
+                        .partition(partition)
+                        .timestamp(Instant.ofEpochSecond(RECORDS)));
+              }
+              scene.cluster.faults().begin();
+              scene.start(counting(operators));
+              scene.start(counting(operators));
+              scene.pass(20);
+              scene.cluster.faults().end();
+              scene.pass(70);
+
+              assertExact(scene, RECORDS);
+            });
+  }
+}

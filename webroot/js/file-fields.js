@@ -22,6 +22,7 @@ const CHARSETS = [
 /** The node's messages name the options of gofka produce. */
 const LABELS = {
   charset: 'Charset',
+  'date-order': 'Date order',
   'decimal-mark': 'Decimal mark',
   delimiter: 'Delimiter',
   'header-line': 'Header line',
@@ -34,6 +35,7 @@ const LABELS = {
   'missing-value': 'No value is',
   'skip-columns': 'Skip columns',
   table: 'Columns: fields',
+  'time-zone': 'Time zone',
   'value-format': 'Value as',
   'value-schema': 'Value as: schema',
 };
@@ -77,8 +79,15 @@ export function fileFields(values, { detected = 'csv', subjects = {}, columns = 
 }
 
 const csvFields = () => [
-  input(LABELS['json-columns'], 'jsonColumns', 'price, paid'),
-  input(LABELS['skip-columns'], 'skipColumns', 'none'),
+  input(LABELS['json-columns'], 'jsonColumns', 'such as price, paid'),
+  two(input(LABELS['skip-columns'], 'skipColumns', 'none'), input('Cell for null', 'nullText', 'none')),
+  two(
+    select(LABELS['date-order'], 'dateOrder', 'unknown', [
+      ['dmy', 'day first'],
+      ['mdy', 'month first'],
+    ]),
+    input(LABELS['time-zone'], 'timeZone', 'such as UTC'),
+  ),
   two(
     select(LABELS.delimiter, 'delimiter', 'detect', Object.keys(DELIMITERS)),
     input(LABELS['header-line'], 'headerLine', 'detect'),
@@ -107,6 +116,9 @@ export function requestOf(values, type, subjects) {
     ...(type === 'csv' && {
       delimiter: DELIMITERS[values.delimiter],
       headerLine: values.headerLine,
+      dateOrder: values.dateOrder,
+      timeZone: values.timeZone,
+      nullText: values.nullText,
       decimalMark: { point: '.', comma: ',' }[values.decimalMark],
       jsonColumns: names(values.jsonColumns),
       skipColumns: names(values.skipColumns),

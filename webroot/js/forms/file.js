@@ -10,6 +10,7 @@ import { toast } from '../parts.js';
 const TYPING_MS = 300;
 const MAX_WARNINGS = 10;
 const PREVIEW_ROWS = 3;
+const SHOWN_PROBLEMS = 4;
 
 export function open(query) {
   let file, checkedValues, timer, closed;
@@ -144,7 +145,7 @@ function ofCheck(check) {
     check.failure ||
     (problem && `The file can’t be sent. ${remark(problem.place, problem.text)}`) ||
     (check.done && !check.records && 'The file has no rows to send.');
-  if (bad) return { go, bad, hard: true, picture: picture(check) };
+  if (bad) return { go, bad, hard: true, picture: picture({ ...check, preview: [] }) };
   if (!check.done)
     return {
       go,
@@ -179,7 +180,7 @@ function ofRun(run, check) {
 function picture({ preview, problems, warnings }) {
   const remarks = [
     ...[...warnings].map(([text, place]) => remark(place, text)),
-    ...problems.slice(1).map(({ place, text }) => remark(place, text)),
+    ...problems.slice(1, SHOWN_PROBLEMS).map(({ place, text }) => remark(place, text)),
   ];
   const cell = (text, missing) =>
     text === null ? html`<span class="quiet">${missing}</span>` : html`<code>${text}</code>`;

@@ -1,6 +1,7 @@
 package io.gofka.cli.record;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.tools.input.CellDates;
 import io.gofka.tools.input.CsvOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ final class FileOptions {
           "--delimiter",
           "--header-line",
           "--decimal-mark",
+          "--date-order",
+          "--time-zone",
           "--json-columns",
           "--skip-columns",
           "--table");
@@ -63,6 +66,18 @@ final class FileOptions {
       paramLabel = "CHAR",
       description = "'.' or ','. Default: a number with two meanings, such as 1,234, is refused.")
   private String decimalMark;
+
+  @Option(
+      names = "--date-order",
+      paramLabel = "ORDER",
+      description = "dmy or mdy, for a date such as 01/02/2026 in a schema's field for dates.")
+  private String dateOrder;
+
+  @Option(
+      names = "--time-zone",
+      paramLabel = "ZONE",
+      description = "Zone of timestamps in CSV that name none, such as UTC or Europe/Lisbon.")
+  private String timeZone;
 
   @Option(
       names = "--table",
@@ -119,6 +134,7 @@ final class FileOptions {
         Optional.ofNullable(headerLine),
         Optional.ofNullable(decimalMark),
         nullText,
+        CellDates.of(Optional.ofNullable(dateOrder), Optional.ofNullable(timeZone)),
         jsonColumns,
         skipColumns,
         table);

@@ -40,16 +40,19 @@ final class AvroKinds {
     Logical logical = Logical.of(type);
     if (logical != null) {
       return switch (logical) {
-        case DECIMAL -> Stream.of(JsonKind.NUMBER);
-        case TIMESTAMP, LOCAL_TIMESTAMP -> Stream.of(JsonKind.STRING, JsonKind.NUMBER);
+        case DECIMAL -> Stream.of(JsonKind.NUMBER, JsonKind.FRACTION);
+        case TIMESTAMP -> Stream.of(JsonKind.INSTANT, JsonKind.NUMBER);
+        case LOCAL_TIMESTAMP -> Stream.of(JsonKind.DATE, JsonKind.NUMBER);
         // No numbers: spreadsheets count days from 1900, and Avro counts them from 1970.
-        case DATE, TIME, UUID -> Stream.of(JsonKind.STRING);
+        case DATE -> Stream.of(JsonKind.DATE);
+        case TIME, UUID -> Stream.of(JsonKind.STRING);
       };
     }
     return switch (type.getType()) {
       case NULL -> Stream.of(JsonKind.NULL);
       case BOOLEAN -> Stream.of(JsonKind.BOOLEAN);
-      case INT, LONG, FLOAT, DOUBLE -> Stream.of(JsonKind.NUMBER);
+      case FLOAT, DOUBLE -> Stream.of(JsonKind.NUMBER, JsonKind.FRACTION);
+      case INT, LONG -> Stream.of(JsonKind.NUMBER);
       case STRING, BYTES -> Stream.of(JsonKind.STRING, JsonKind.EMPTY_STRING);
       case ENUM, FIXED -> Stream.of(JsonKind.STRING);
       case RECORD, MAP, UNION -> Stream.of(JsonKind.OBJECT);

@@ -18,7 +18,11 @@ final class ProtobufKinds {
     }
     if (path.isEmpty()) {
       return Set.of(
-          form == WellKnown.NONE || form == WellKnown.ANY ? JsonKind.OBJECT : JsonKind.STRING);
+          switch (form) {
+            case NONE, ANY -> JsonKind.OBJECT;
+            case TIMESTAMP -> JsonKind.INSTANT;
+            default -> JsonKind.STRING;
+          });
     }
     String name = path.get(0);
     return Optional.ofNullable(type.findFieldByName(name))
@@ -48,7 +52,8 @@ final class ProtobufKinds {
     }
     return switch (field.getJavaType()) {
       case BOOLEAN -> Set.of(JsonKind.BOOLEAN);
-      case INT, LONG, FLOAT, DOUBLE -> Set.of(JsonKind.NUMBER);
+      case FLOAT, DOUBLE -> Set.of(JsonKind.NUMBER, JsonKind.FRACTION);
+      case INT, LONG -> Set.of(JsonKind.NUMBER);
       // An empty string would set an optional field, and choose the member of a oneof.
       default ->
           field.isRequired()

@@ -15,7 +15,13 @@ import java.util.regex.Pattern;
 final class CellJson {
   static final Set<JsonKind> TEXT = Set.of(JsonKind.STRING, JsonKind.EMPTY_STRING);
   static final Set<JsonKind> ALL_BUT_TEXT =
-      Set.of(JsonKind.NULL, JsonKind.BOOLEAN, JsonKind.NUMBER, JsonKind.OBJECT, JsonKind.ARRAY);
+      Set.of(
+          JsonKind.NULL,
+          JsonKind.BOOLEAN,
+          JsonKind.NUMBER,
+          JsonKind.FRACTION,
+          JsonKind.OBJECT,
+          JsonKind.ARRAY);
 
   private static final Pattern WHOLE = Pattern.compile("-?(?:0|[1-9]\\d*+)");
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d");
@@ -23,6 +29,7 @@ final class CellJson {
       Pattern.compile("[-+]?[1-9]\\d{0,2}[.,]\\d{3}");
   private static final Pattern WITH_POINT = numbers('.', ',');
   private static final Pattern WITH_COMMA = numbers(',', '.');
+  private static final Pattern ZERO_FRACTION = Pattern.compile("\\.0++$");
   private static final Pattern NO_DIGIT = Pattern.compile("\\D");
   private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
   private static final Map<String, String> BOOLEANS =
@@ -66,12 +73,7 @@ final class CellJson {
       return kinds.contains(JsonKind.EMPTY_STRING) ? Optional.of("\"\"") : Optional.empty();
     }
     if (isText) {
-      // A timestamp takes a number, and only strings of a certain form.
-      boolean isNumber =
-          kinds.contains(JsonKind.NUMBER)
-              && !kinds.contains(JsonKind.EMPTY_STRING)
-              && WHOLE.matcher(text).matches();
-      return Optional.of(isNumber ? text : quoted(text));
+      return Optional.of(quoted(text));
     }
     try {
       return Optional.of(typed(text, kinds));
@@ -93,12 +95,26 @@ final class CellJson {
     if (kinds.contains(JsonKind.NULL) && word.equals("null")) {
       return word;
     }
+    if (kinds.contains(JsonKind.DATE) || kinds.contains(JsonKind.INSTANT)) {
+      return quoted(options.dates().iso(text, kinds.contains(JsonKind.INSTANT)));
+    }
     if ((kinds.contains(JsonKind.OBJECT) || kinds.contains(JsonKind.ARRAY))
         && (!takesNumbers || "{[\"".indexOf(text.charAt(0)) >= 0)) {
       return JsonSource.of(text.getBytes(UTF_8)).toString();
     }
-    // The schema says what is wrong with any other text.
-    return takesNumbers && !NOT_FINITE.contains(text) ? number(text) : quoted(text);
+    if (!takesNumbers || NOT_FINITE.contains(text)) {
+      return quoted(text); // The schema says what is wrong with it.
+    }
+    return kinds.contains(JsonKind.FRACTION) ? number(text) : whole(number(text));
+  }
+
+  /** An exponent is refused: with it, a spreadsheet has rounded a long number. */
+  private static String whole(String number) throws BadLineException {
+    String digits = ZERO_FRACTION.matcher(number).replaceFirst("");
+    if (!WHOLE.matcher(digits).matches()) {
+      throw new BadLineException("not a whole number with all its digits");
+    }
+    return digits;
   }
 
   private String number(String text) throws BadLineException {

@@ -105,7 +105,7 @@ public final class CsvInput implements RecordInput {
       options
           .warnings()
           .accept(
-              "is taken as the header, and the lines above it are skipped; --header-line chooses another line");
+              "this row is taken as the header, and the lines above it are skipped; --header-line chooses another line");
     }
     if (row.cells().size() == 1 && csv.delimiter().isEmpty()) {
       options.warnings().accept("the header has a single column; if it has more, set --delimiter");

@@ -15,6 +15,7 @@ public record CsvOptions(
     Optional<Long> headerLine,
     Optional<String> decimalMark,
     Optional<String> nullText,
+    CellDates dates,
     List<String> jsonColumns,
     List<String> skipColumns,
     boolean table) {
@@ -24,6 +25,7 @@ public record CsvOptions(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          CellDates.UNKNOWN,
           List.of(),
           List.of(),
           false);

@@ -61,9 +61,13 @@ record ExportedCells(CsvFormats formats, boolean hasFormats, RowOptions options)
   }
 
   byte[] text(String part, byte[] text, List<Header> headers) throws BadLineException {
-    return options.schemas().encodes(part)
-        ? options.schemas().encode(part, text, formats.get(part + "Message"), null, headers)
-        : options.data(part, text);
+    if (!options.schemas().encodes(part)) {
+      return options.data(part, text);
+    }
+    Optional<String> message = formats.get(part + "Message");
+    return formats.get(part + "Id").isPresent()
+        ? options.schemas().encodeWithoutId(part, text, message)
+        : options.schemas().encode(part, text, message, null, headers);
   }
 
   /** A tombstone deletes, so an empty cell becomes a tombstone only if the user says so. */

@@ -11,7 +11,7 @@ import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.Field.Part;
 import io.gofka.tools.inspect.TimeText;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +30,7 @@ final class ExportedRows implements CsvInput.RowFormat {
 
   private final RowOptions options;
   private final CellJson converter;
+  private final CellDates dates;
   private final Optional<KeyColumn> keyColumn;
   private final int formatsColumn;
   private final Map<Part, Integer> wholeColumns = new EnumMap<>(Part.class);
@@ -59,6 +60,7 @@ final class ExportedRows implements CsvInput.RowFormat {
 
   ExportedRows(CsvHeader header, CsvOptions csv, RowOptions options) throws BadLineException {
     this.options = options;
+    this.dates = csv.dates();
     this.converter = new CellJson(header, csv);
     this.keyColumn =
         options.keyColumn().equals(Optional.of("key"))
@@ -179,8 +181,14 @@ final class ExportedRows implements CsvInput.RowFormat {
     return converter.isNull(cell) ? null : row.data(name(part), cell, headers);
   }
 
-  private static Instant timestamp(String cell) throws BadLineException {
-    return TimeText.parse(cell, ZoneId.systemDefault())
+  private Instant timestamp(String cell) throws BadLineException {
+    String iso;
+    try {
+      iso = dates.iso(cell.strip(), true);
+    } catch (BadLineException unclear) {
+      throw new BadLineException("'%.40s' is %s".formatted(cell, unclear.getMessage()));
+    }
+    return TimeText.parse(iso, ZoneOffset.UTC)
         .filter(JsonLines::isTimestamp)
         .orElseThrow(
             () ->

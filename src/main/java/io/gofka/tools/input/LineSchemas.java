@@ -88,14 +88,23 @@ public final class LineSchemas {
   byte[] encode(
       String part, byte[] json, Optional<String> message, byte[] before, List<Header> headers)
       throws BadLineException {
+    if (withoutId.contains(part)) {
+      return encodeWithoutId(part, json, message);
+    }
     try {
-      if (withoutId.contains(part)) {
-        return Envelope.of(of(part).orElseThrow().encode(json), null).orElseThrow().payload();
-      }
       return of(part)
           .orElseThrow()
           .orAs(message)
           .encodeAgain(json, before, SchemaIdHeader.of(part), headers);
+    } catch (BadDataException misfit) {
+      throw new BadLineException("the " + part + " is " + misfit.getMessage());
+    }
+  }
+
+  byte[] encodeWithoutId(String part, byte[] json, Optional<String> message)
+      throws BadLineException {
+    try {
+      return of(part).orElseThrow().orAs(message).encodeWithoutId(json);
     } catch (BadDataException misfit) {
       throw new BadLineException("the " + part + " is " + misfit.getMessage());
     }

@@ -5,11 +5,16 @@ import io.gofka.schema.language.JsonKind;
 import io.gofka.tools.inspect.CsvPrinter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Rows whose columns are the fields of the value. */
 final class TableRows implements CsvInput.RowFormat {
+  private static final Pattern WORD_START = Pattern.compile("_([a-z])");
+
   private final RowOptions options;
   private final CellJson converter;
   private final Optional<KeyColumn> key;
@@ -35,9 +40,12 @@ final class TableRows implements CsvInput.RowFormat {
   }
 
   private void add(int index, String name, CsvOptions csv) throws BadLineException {
-    List<String> nested = List.of(name.split("\\.", -1));
     List<String> path =
-        kindsAt(List.of(name)).isEmpty() && !kindsAt(nested).isEmpty() ? nested : List.of(name);
+        spellings(name)
+            .flatMap(each -> Stream.of(List.of(each), List.of(each.split("\\.", -1))))
+            .filter(each -> !kindsAt(each).isEmpty())
+            .findFirst()
+            .orElse(List.of(name));
     Set<JsonKind> kinds = kindsAt(path);
     if (kinds.isEmpty() && options.schemas().encodes("value")) {
       if (options.keyColumn().equals(Optional.of(name))) {
@@ -56,6 +64,18 @@ final class TableRows implements CsvInput.RowFormat {
         path,
         ColumnTree.column(index, name, kinds.isEmpty() ? CellJson.TEXT : kinds),
         this::kindsAt);
+  }
+
+  /** A schema may call the column "First Name" first_name or firstName. */
+  private static Stream<String> spellings(String name) {
+    String snakeCase = name.toLowerCase(Locale.ROOT).replace(' ', '_');
+    return Stream.of(
+            name,
+            snakeCase,
+            WORD_START
+                .matcher(snakeCase)
+                .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT)))
+        .distinct();
   }
 
   private Set<JsonKind> kindsAt(List<String> path) {

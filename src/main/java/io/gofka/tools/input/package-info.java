@@ -18,7 +18,10 @@
  *   <li>With a schema, an empty cell is null if the field takes null, or else the empty string. If
  *       the field takes neither, it gets its default.
  *   <li>With a schema, the column {@code customer.name} is a nested field. Arrays and maps are JSON
- *       in a cell. Dates and times are ISO 8601.
+ *       in a cell. The column {@code First Name} also fits the fields {@code first_name} and {@code
+ *       firstName}.
+ *   <li>A field for dates takes ISO 8601 and 31.01.2026. Other orders need {@code --date-order},
+ *       and a timestamp without a zone needs {@code --time-zone}.
  *   <li>The key column is also a field of the value, unless the value's schema lacks it.
  *   <li>A number may have separators for thousands, and a decimal comma in a file with semicolons.
  *       Leading zeros are refused.

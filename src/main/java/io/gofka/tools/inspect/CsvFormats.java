@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  * as in {@code key=int64 value=null header2=base64}, so that the row can become its record again.
  *
  * @param entries a {@link DataFormat} or a constant of this class for each part that isn't text.
- *     {@code valueMessage} names a Protobuf message. {@code header1NameLength} is there for a name
- *     with an equals sign.
+ *     {@code valueMessage} names a Protobuf message, and {@code valueId=none} marks data without a
+ *     schema id. {@code header1NameLength} is there for a name with an equals sign.
  */
 public record CsvFormats(Map<String, String> entries) {
   public static final String COLUMN = "formats";
@@ -37,7 +37,7 @@ public record CsvFormats(Map<String, String> entries) {
 
   private static final Pattern ENTRY =
       Pattern.compile(
-          "(?:(?:key|value)(?:Message)?|header\\d+)=\\S+|header\\d+NameLength=\\d{1,9}");
+          "(?:(?:key|value)(?:Message)?|header\\d+)=\\S+|(?:key|value)Id=none|header\\d+NameLength=\\d{1,9}");
 
   static CsvFormats of(DecodedRecord record, RecordDecoder decoder) {
     var formats = new CsvFormats(new LinkedHashMap<>());
@@ -60,6 +60,9 @@ public record CsvFormats(Map<String, String> entries) {
     Optional<String> json = schema.flatMap(SchemaText::json);
     if (json.isPresent()) {
       entries.put(part, ofDecoded(json.get()));
+      if (schema.get().id().isEmpty()) {
+        entries.put(part + "Id", "none");
+      }
       schema.get().message().ifPresent(name -> entries.put(part + "Message", name));
     } else if (data == null || data.length == 0) {
       entries.put(part, data == null ? NULL : EMPTY);

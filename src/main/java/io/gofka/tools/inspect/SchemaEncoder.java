@@ -113,6 +113,12 @@ public record SchemaEncoder(SchemaCache.Registered schema, Optional<String> mess
     return Arrays.copyOfRange(payload, indexes.length, payload.length);
   }
 
+  /** Without the schema id and Protobuf's indexes, as a program without a registry writes it. */
+  public byte[] encodeWithoutId(byte[] json) throws BadDataException {
+    byte[] payload = Envelope.of(encode(json), null).orElseThrow().payload();
+    return Arrays.copyOfRange(payload, indexes(payload).length, payload.length);
+  }
+
   private SchemaId number() {
     return new SchemaId.Id(schema.entry().id());
   }

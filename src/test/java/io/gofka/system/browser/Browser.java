@@ -274,6 +274,16 @@ public final class Browser
         });
   }
 
+  /** Chooses a file in a field for files. */
+  public void choose(String field, Path file) {
+    Await.until(
+        () -> "field “" + field + "” takes a file; there are: " + names(Kind.FIELD),
+        () -> {
+          find(Kind.FIELD, field).sendKeys(file.toAbsolutePath().toString());
+          return true;
+        });
+  }
+
   /** Presses keys, as on a keyboard, wherever the focus is. */
   public void press(CharSequence... keys) {
     driver.switchTo().activeElement().sendKeys(keys);

@@ -52,7 +52,7 @@ final class PageCrawl {
   private static final Pattern SAME_IN_A_CLUSTER =
       Pattern.compile(
           "/manual.*|/schemas|a subject|\\.jump|\\[data-do=keys]"
-              + "|#(resend|letters|export|delete|user|revoke|member|register|registry|unregister)");
+              + "|#(file|resend|letters|export|delete|user|revoke|member|register|registry|unregister)");
 
   private record Link(String from, String to) {}
 

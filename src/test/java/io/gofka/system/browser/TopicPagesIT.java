@@ -11,14 +11,19 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.RegistryCalls;
 import io.gofka.system.browser.Browser.Kind;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -265,6 +270,7 @@ class TopicPagesIT {
     schemas(0, "delete invoices-value --permanent --yes");
     schemas(0, "set --mode import");
     assertTrue(schemas(0, "register copy " + file + " --id 70 --json").contains("\"id\" : 70"));
+    schemas(0, "set --mode readwrite");
   }
 
   @Test
@@ -295,6 +301,65 @@ class TopicPagesIT {
       gofka(0, "mirror remove old --delete-topics --yes -b " + NODE.bootstrap());
       BROWSER.see("Mirror old was removed.");
     }
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // Another test expects the first schema id.
+  void fileIsSentByThePageAndByTheCommandOnlyIfEveryRowIsGood(@TempDir Path folder)
+      throws IOException {
+    String cluster = " -b " + NODE.bootstrap();
+    gofka(0, "topics create prices --partitions 1" + cluster);
+    RegistryCalls.register(
+        NODE.broker(),
+        "prices-value",
+        "JSON",
+        "{\"properties\":{\"note\":{\"type\":\"string\"},\"price\":{\"type\":\"number\"}}}");
+    // More than one piece of the page.
+    String note = "Grüße ".repeat(8);
+    String sheet =
+        IntStream.range(0, 3_000)
+            .mapToObj(i -> "00" + i + ";\"" + note + "\n\";19,90\r\n")
+            .collect(Collectors.joining("", "\uFEFFPrices;;\r\n;;\r\nid;note;price\r\n", ""));
+    Path good = Files.writeString(folder.resolve("good.csv"), sheet);
+    Path bad = Files.writeString(folder.resolve("bad.csv"), sheet + "x;y;free\r\n");
+
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/prices");
+    BROWSER.click(Kind.BUTTON, "Send file");
+    BROWSER.type("Key column", "id");
+    BROWSER.choose("File", bad);
+    BROWSER.see("Line 6004: 'free' in the column 'price' is not a number");
+    BROWSER.choose("File", good);
+    BROWSER.see("Every row can be sent.");
+    BROWSER.click(Kind.BUTTON, "Send 3,000 records to prices");
+    BROWSER.see("3,000 records sent to prices.");
+    String options = " --csv --key-column id --value-schema" + cluster;
+    gofka(2, "produce prices " + good + " --csv" + cluster);
+    gofka(1, "produce prices " + bad + options);
+    assertTrue(
+        gofka(0, "produce prices " + good + options + " --dry-run")
+            .startsWith("Line 4: key 000, value {\"note\""));
+    gofka(0, "produce prices " + good + options);
+
+    var partition = new TopicPartition("prices", 0);
+    List<String> stored = new ArrayList<>();
+    try (var consumer = KafkaClients.consumer(NODE.bootstrap(), Map.of())) {
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 0);
+      assertEquals(Map.of(partition, 6_000L), consumer.endOffsets(List.of(partition)));
+      Await.until(
+          () -> "all records are read",
+          () -> {
+            consumer
+                .poll(Duration.ofMillis(100))
+                .forEach(record -> stored.add(record.key() + record.value().substring(5)));
+            return stored.size() == 6_000;
+          });
+    }
+    assertEquals(
+        IntStream.range(0, 6_000)
+            .mapToObj(i -> "00" + i % 3_000 + "{\"note\":\"" + note + "\\n\",\"price\":19.90}")
+            .toList(),
+        stored);
   }
 
   private static String schemas(int exitCode, String words) {

@@ -137,6 +137,7 @@ class CsvInputTest {
             Optional.empty(),
             Optional.ofNullable(mark),
             Optional.empty(),
+            CellDates.UNKNOWN,
             List.of("n"),
             List.of(),
             false);
@@ -154,6 +155,7 @@ class CsvInputTest {
             Optional.of(2L),
             Optional.empty(),
             Optional.of("NA"),
+            CellDates.UNKNOWN,
             List.of(),
             List.of("2026"),
             true);
@@ -186,7 +188,7 @@ class CsvInputTest {
             1,
             1000,
             false);
-    String text = "key,value,time\n,v,\nk," + "v".repeat(50) + ",\nk,v,2999-01-01\nk,v,";
+    String text = "key,value,time\n,v,\nk," + "v".repeat(50) + ",\nk,v,2999-01-01T00:00Z\nk,v,";
 
     List<String> rows =
         Inputs.all(

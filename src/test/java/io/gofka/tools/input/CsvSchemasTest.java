@@ -2,6 +2,7 @@ package io.gofka.tools.input;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.TextFormat;
@@ -34,8 +35,8 @@ class CsvSchemasTest {
   private static final int ID_BYTES = 5;
   private static final String SHEET =
       """
-      id;zip;price;paid;day;to.floor;tags
-      1;007;19,5;TRUE;1970-01-03;3;[1, 2]
+      id;ZIP;Price;paid;day;to.floor;tags
+      1;007;19,5;TRUE;3.1.1970;3,0;[1, 2]
       2;12345;;FALSE;;;
       """;
   private static final String JSON_SCHEMA =
@@ -105,7 +106,7 @@ class CsvSchemasTest {
 
     assertEquals(
         List.of(
-            "zip: \"007\" price: 19.5 paid: true day: \"1970-01-03\" to { floor: 3 } tags: 1 tags: 2",
+            "zip: \"007\" price: 19.5 paid: true day: \"3.1.1970\" to { floor: 3 } tags: 1 tags: 2",
             "zip: \"12345\""),
         messages);
   }
@@ -126,6 +127,44 @@ class CsvSchemasTest {
         rows.stream()
             .map(row -> new String(row.value(), UTF_8).substring(idBytes).replace('"', '\''))
             .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      1/2/2026 12:05 AM;1      | mdy | UTC           | "2026-01-02T00:05:00Z"
+      1/7/2026 9:05:01;1       | dmy | Europe/Berlin | "2026-07-01T07:05:01Z"
+      2026-01-02T09:05+01:00;1 |     |               | "2026-01-02T08:05:00Z"
+      1/2/2026;1               |     | UTC           | set --date-order
+      2026-01-02 09:05;1       |     |               | set --time-zone
+      25.10.2026 02:30;1       |     | Europe/Berlin | skip or repeat
+      31/1/2026;1              | mdy | UTC           | doesn't exist
+      1.2.26;1                 |     | UTC           | without its century
+      ;1,23457E+11             |     |               | not a whole number with all its digits
+      """)
+  void timesAndWholeNumbersAreExactOrRefused(String row, String order, String zone, String expected)
+      throws IOException {
+    String schema =
+        "syntax = 'proto3'; import 'google/protobuf/timestamp.proto'; message O { google.protobuf.Timestamp paid_at = 1; int64 n = 2; }";
+    RowOptions options =
+        Inputs.options(null, ofValues(encoder("v", SchemaType.PROTOBUF, schema)), warning -> {});
+    var csv =
+        new CsvOptions(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            CellDates.of(Optional.ofNullable(order), Optional.ofNullable(zone)),
+            List.of(),
+            List.of(),
+            false);
+
+    String result =
+        InputCheck.of(Inputs.csv("Paid at;n\n" + row, csv, options), options).toString();
+
+    assertTrue(result.contains(expected), result);
   }
 
   private SchemaEncoder encoder(String subject, SchemaType type, String text) {

@@ -20,6 +20,8 @@ import io.gofka.schema.SchemasInMemory;
 import io.gofka.schema.Version;
 import io.gofka.schema.WireFormat;
 import io.gofka.support.Seeds;
+import io.gofka.tools.inspect.ChosenSchema;
+import io.gofka.tools.inspect.ChosenSchemas;
 import io.gofka.tools.inspect.CsvPrinter;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.JsonPrinter;
@@ -220,6 +222,22 @@ class RoundTripTest {
 
     assertArrayEquals(value, throughCsv(record, decoder, schemas(SUBJECT)).value());
     assertThrows(BadLineException.class, () -> throughCsv(record, decoder, LineSchemas.NONE));
+  }
+
+  @Test
+  void csvOfAValueWithoutASchemaIdGetsNoId() throws Exception {
+    stored.add(
+        SUBJECT,
+        SchemaType.PROTOBUF,
+        "syntax = \"proto3\"; message A {} message B { int32 x = 1; }");
+    var chosen =
+        new ChosenSchemas(
+            Optional.empty(),
+            Optional.of(ChosenSchema.ofSubject(cache, SUBJECT, 1, Optional.of("B"))));
+    var record = new StoredRecord("orders", 3, 0, 0, null, HEX.parseHex("0801"), List.of());
+
+    assertArrayEquals(
+        record.value(), throughCsv(record, decoder.with(chosen), schemas(SUBJECT)).value());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.gofka.client.Topic;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.tools.input.CellDates;
 import io.gofka.tools.input.CsvHeader;
 import io.gofka.tools.input.CsvOptions;
 import io.gofka.tools.input.JsonLines.MissingValue;
@@ -46,6 +47,10 @@ record FileRequest(Arguments asked) {
           Field.optional(
               "headerLine", Field.Type.WHOLE, "Line of the header; detected if missing."),
           Field.optional("decimalMark", Field.Type.TEXT, "A point or a comma."),
+          Field.optional(
+              "dateOrder", Field.Type.TEXT, "dmy or mdy, for a date such as 01/02/2026."),
+          Field.optional("timeZone", Field.Type.TEXT, "Of timestamps that name no zone."),
+          Field.optional("nullText", Field.Type.TEXT, "The cell that stands for null."),
           Field.optional(
               "jsonColumns", Field.Type.LIST, "Columns with numbers or other JSON, and not text."),
           Field.optional("skipColumns", Field.Type.LIST, "Columns to leave out."),
@@ -106,7 +111,7 @@ record FileRequest(Arguments asked) {
         "type must be csv, jsonl or records, not " + type + ".");
     require(
         columns.isEmpty() && csv.equals(CsvOptions.DEFAULT),
-        "columns, delimiter, headerLine, decimalMark, jsonColumns, skipColumns and table are for the type csv.");
+        "columns, delimiter, headerLine, decimalMark, dateOrder, timeZone, nullText, jsonColumns, skipColumns and table are for the type csv.");
     if (type.equals("records")) {
       require(
           options.keyColumn().isEmpty(),
@@ -126,7 +131,8 @@ record FileRequest(Arguments asked) {
           asked.optionalText("delimiter"),
           asked.optionalWhole("headerLine").stream().boxed().findAny(),
           asked.optionalText("decimalMark"),
-          Optional.empty(),
+          asked.optionalText("nullText"),
+          CellDates.of(asked.optionalText("dateOrder"), asked.optionalText("timeZone")),
           names("jsonColumns"),
           names("skipColumns"),
           asked.truth("table", false));

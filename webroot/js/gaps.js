@@ -18,7 +18,7 @@ export const gap = name => gaps[name];
 export const isRestricted = () => Object.values(gaps).some(({ kind }) => kind === 'forbidden');
 
 /** The gap that outdates the whole page. */
-export const outage = () => (gaps.metadata?.kind === 'partial' ? undefined : gaps.metadata);
+export const outage = () => gaps.metadata;
 
 const featureOfForm = { move: 'moves', remove: 'moves', producer: 'chaos', group: 'chaos', register: 'schemas' };
 

@@ -4,6 +4,7 @@ import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { call } from './feed.js';
 import { plural } from './format.js';
+import { gap } from './gaps.js';
 import { note, sentences, toast } from './parts.js';
 import { readable, written } from './units.js';
 
@@ -133,7 +134,7 @@ export class Settings {
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
     if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records go when they are old enough.';
     if (name === 'retention.bytes') return 'The oldest files of larger partitions are deleted within 5 min.';
-    if (name === 'remote.storage.enable') return value === 'true' ? 'Records are uploaded to the bucket, also the old ones. The cluster can’t go back to a release without tiered storage.' : 'The topic loses its records in the bucket; those on the disks stay. Until the objects are deleted, “gofka tiered restore” lists them. It needs remote.log.delete.on.disable.';
+    if (name === 'remote.storage.enable' && !gap('internals')) return value === 'true' ? 'Records are uploaded to the bucket, also the old ones. The cluster can’t go back to a release without tiered storage.' : 'The topic loses its records in the bucket; those on the disks stay. Until the objects are deleted, “gofka tiered restore” lists them. It needs remote.log.delete.on.disable.';
     if (name === 'max.message.bytes') return 'Larger batches are refused.';
     return this.#find(name)?.about ?? '';
   }

@@ -81,7 +81,7 @@ function drawLost() {
   document.body.classList.toggle('lost', lost);
   document.body.classList.toggle('asking', isAsking());
   if (lost) {
-    document.body.style.setProperty('--ago', connection.live ? '", earlier"' : `", ${ago(silence())} ago"`);
+    document.body.style.setProperty('--ago', connection.live ? '", outdated"' : `", ${ago(silence())} ago"`);
     for (const place of document.querySelectorAll('main .nonews')) {
       render(connection.live ? html`<span class="said">${isAsking() ? 'Asking the cluster.' : 'No news from the cluster.'}</span> <span class="rest">${outage().why}</span>` : html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
         <span class="rest">This page shows how it was at ${moment(connection.since)}. Trying again every second.</span>`, place);

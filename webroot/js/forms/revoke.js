@@ -3,6 +3,12 @@ import { html } from '/lib/lit-html/lit-html.js';
 import { call } from '../feed.js';
 import { closeForm, field, openForm } from '../form.js';
 import { toast } from '../parts.js';
+import { gap } from '../gaps.js';
+
+const losses = () =>
+  gap('internals')
+    ? 'its password. With Apache Kafka, its connections and delegation tokens remain'
+    : 'its password, connections, delegation tokens and memberships';
 
 export function open() {
   openForm({
@@ -13,7 +19,7 @@ export function open() {
     say: ({ user }) => ({
       go: `Remove ${user || 'user'}`,
       bad: user ? '' : 'No user was removed. It needs a name.',
-      text: `${user || 'The user'} loses its password, connections, delegation tokens and memberships. Its rules and quotas stay.`,
+      text: `${user || 'The user'} loses ${losses()}. Its rules and quotas stay.`,
     }),
     async send({ user }) {
       const { warning = '' } = await call('user.remove', { user });

@@ -57,7 +57,7 @@ export function whyEmpty(name, topic, query, found) {
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
   if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
   if (offline.length) return empty(withoutLeader(offline), `The list fills when a leader is elected; the page Doctor names the cause.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('troubleshooting#a-partition-has-no-leader')]);
-  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : topic.records === undefined ? '' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
+  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : topic.records === undefined || topic.partial ? '' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);
   return send('Send a first record.', 'From here, or from a terminal:');
 }

@@ -105,7 +105,7 @@ export function open(main, place) {
       return;
     }
     render(html`
-      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
+      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate && !topic.partial ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
         <div class="bar actions">${flowButton(name)}${sendButton(name, topic, 'main')}</div></section>
       ${tabs(name, 'Messages')}
       ${searchForm(name, query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}

@@ -75,6 +75,7 @@ const facts = (name, node) => html`<dl class="facts">
   ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${disk.size ? `${size(disk.free)} of ${size(disk.size)} free` : 'free space unknown'}`}</dd>`)}
   ${node.broker ? ifReported(fact('Set aside', setAsideSummary(node.setAside))) : nothing}
   ${node.broker ? ifReported(fact('Damage', damage(node.damage))) : nothing}
+  ${gap('internals') ? fact('Load', 'unknown: nodes don’t tell clients about requests, connections and memory') : nothing}
   ${node.lost ? html`<dt>No news</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
 function connections(clients) {
@@ -98,9 +99,9 @@ function pushed(clients) {
 function detail(name, node) {
   if (!node) return html`<section class="panel">${loading(6)}</section>`;
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
-  return html`${setAsidePanel(node.id, node.setAside)}<div class="cols">
-      <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">${gap('internals') ? 'Nodes don’t tell clients about their requests, connections and memory.' : 'The node does not answer.'}</p>`}</section>
-      <section class="panel"><header class="wraps"><h2>This node</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
+  return html`${setAsidePanel(node.id, node.setAside)}<div class=${gap('internals') ? 'stack' : 'cols'}>
+      ${ifReported(html`<section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>`)}
+      <section class="panel"><header class="wraps"><h2>${gap('internals') ? node.name : 'This node'}</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;

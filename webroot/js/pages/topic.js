@@ -50,7 +50,7 @@ export function open(main, place) {
     else if (state) render(html`${health(undefined, `There is no topic ${name}.`, whyMissing())}<div class="bar"><a class="btn main" href=${`#create?name=${encodeURIComponent(name)}`}><span class="clip">Create ${name}</span></a><a class="btn" href="/topics">All topics</a></div>`, main);
   }
 
-  const isEmpty = () => state.records === 0 && !gap('offsets');
+  const isEmpty = () => state.records === 0 && !state.partial;
 
   const page = () => html`
     <section class="hero">${sentence()}<div class="bar actions">${flowButton(name)}${sendButton(name, state, 'main')}</div></section>
@@ -69,8 +69,8 @@ export function open(main, place) {
     if (wrong) return health(state.level, ...wrong);
     if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${mirrorState(state.mirror)}.`);
-    const rest = isEmpty() ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
-      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : `${state.records ? 'Up to ' : ''}${plural(state.records, 'record')}`}, kept for ${kept(state)}.${state.rate === undefined || gap('offsets') ? '' : ' Nobody writes now.'}`;
+    const rest = isEmpty() ? 'It is empty.' : state.partial ? `${plural(state.partitions, 'partition')}; the figures of some are missing.` : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
+      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : `${state.records ? 'Up to ' : ''}${plural(state.records, 'record')}`}, kept for ${kept(state)}.${state.rate === undefined ? '' : ' Nobody writes now.'}`;
     return health(undefined, name, rest);
   }
 
@@ -145,7 +145,7 @@ export function open(main, place) {
   }}><div class="bar"><label class="field"><span>Partitions then</span><input name="partitions" type="number" min=${state.partitions + 1} value=${state.partitions + 1}></label><button class="btn">Add them</button><button class="btn bare" type="button" @click=${() => ask()}>Leave it</button></div>
     ${refused ? note('bad', ...sentences(refused)) : html`<p class="quiet small">New records of a key can go to another partition than its older ones. Partitions can’t be taken away again.</p>`}</form>`;
 
-  const emptying = () => html`<div class="asks"><p><b>${state.records ? `Delete all records of ${name}, up to ${count(state.records)}?` : `Delete all records of ${name}?`}</b> <span class="quiet">The topic stays; offsets go on from where they are. This can’t be undone.</span></p>
+  const emptying = () => html`<div class="asks"><p><b>${state.records && !state.partial ? `Delete all records of ${name}, up to ${count(state.records)}?` : `Delete all records of ${name}?`}</b> <span class="quiet">The topic stays; offsets go on from where they are. This can’t be undone.</span></p>
     ${refused ? note('bad', ...sentences(refused)) : nothing}<div class="bar"><button class="btn tiny" type="button" @click=${() => command('topic.empty', { topic: name }, `${name} is empty.`)}>Delete all records</button><button class="btn bare tiny" type="button" @click=${() => ask()}>Keep them</button></div></div>`;
 
   begin(place);

@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.dashboard.standalone.StandaloneDashboard;
 import io.gofka.schema.Registry;
@@ -85,10 +86,12 @@ public final class DashboardCommand implements Callable<Integer> {
     }
   }
 
-  /** Old brokers refuse the question. Any other failure recurs when the dashboard starts. */
   private Optional<Registry> findRegistry(Tools tools) {
-    return await(registry.find(connection, tools, false).otherwise(Optional.empty()))
-        .map(SchemaCache::registry);
+    try {
+      return await(registry.find(connection, tools, false)).map(SchemaCache::registry);
+    } catch (GofkaException.Refused unsupported) {
+      return Optional.empty(); // Brokers before Kafka 2.8 lack DescribeCluster.
+    }
   }
 
   private <T> T await(Future<T> answer) {

@@ -25,6 +25,16 @@ public interface Cluster {
     return Optional.empty();
   }
 
+  /** Whether the reported partitions of a topic have their sizes. */
+  default boolean knowsSizes(String topic) {
+    return gap(Gap.Part.SIZES).isEmpty();
+  }
+
+  /** Whether the reported partitions of a topic have their rates. */
+  default boolean knowsRates(String topic) {
+    return gap(Gap.Part.RATES).isEmpty();
+  }
+
   /** Whether the image has the topic's overrides, and the defaults of its settings are known. */
   default boolean knowsSettings(String topic) {
     return true;

@@ -12,6 +12,7 @@ import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.BrokerImage;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,8 +29,8 @@ final class PolledBroker {
   private Map<TopicIdPartition, PolledOffsets.Log> reportedLogs = Map.of();
   private Map<TopicPartition, Long> reportedSizes = Map.of();
   private Map<String, Map<Integer, ReportedPartition>> partitions = Map.of();
-  private boolean lacksRates;
-  private boolean lacksSizes;
+  private final Set<String> topicsWithoutRates = new HashSet<>();
+  private final Set<String> topicsWithoutSizes = new HashSet<>();
 
   PolledBroker(Source source, int id, Cluster cluster) {
     this.offsets = new PolledOffsets(source, id);
@@ -97,15 +98,19 @@ final class PolledBroker {
     reportedLogs = offsets.logs();
     reportedSizes = disks.sizes();
     partitions = new HashMap<>();
-    lacksRates = false;
-    lacksSizes = false;
+    topicsWithoutRates.clear();
+    topicsWithoutSizes.clear();
     reportedLogs.forEach(this::addPartition);
   }
 
   private void addPartition(TopicIdPartition partition, PolledOffsets.Log log) {
     Long sizeBytes = reportedSizes.get(partition.topicPartition());
-    lacksSizes |= sizeBytes == null;
-    lacksRates |= log.recordsPerSecond().isEmpty();
+    if (sizeBytes == null) {
+      topicsWithoutSizes.add(partition.topic());
+    }
+    if (log.recordsPerSecond().isEmpty()) {
+      topicsWithoutRates.add(partition.topic());
+    }
     partitions
         .computeIfAbsent(partition.topic(), first -> new HashMap<>())
         .put(
@@ -126,12 +131,27 @@ final class PolledBroker {
 
   Optional<Gap> ratesGap() {
     renewPartitions();
-    return offsets.state().gap().or(() -> lacksRates ? Optional.of(Gap.PENDING) : Optional.empty());
+    return offsets.state().gap().or(() -> pending(topicsWithoutRates));
   }
 
   Optional<Gap> sizesGap() {
     renewPartitions();
-    return disks.state().gap().or(() -> lacksSizes ? Optional.of(Gap.PENDING) : Optional.empty());
+    return disks.state().gap().or(() -> pending(topicsWithoutSizes));
+  }
+
+  private static Optional<Gap> pending(Set<String> topics) {
+    return topics.isEmpty() ? Optional.empty() : Optional.of(Gap.PENDING);
+  }
+
+  boolean knowsRates(String topic) {
+    renewPartitions();
+    return !topicsWithoutRates.contains(topic);
+  }
+
+  boolean knowsSizes(String topic) {
+    renewPartitions();
+    return !partitions.containsKey(topic)
+        || (disks.state().gap().isEmpty() && !topicsWithoutSizes.contains(topic));
   }
 
   Optional<Gap> groupsGap() {

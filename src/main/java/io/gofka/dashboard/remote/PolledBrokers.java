@@ -132,6 +132,14 @@ final class PolledBrokers {
     return gapOf(reached().map(PolledBroker::sizesGap));
   }
 
+  boolean knowsRates(String topic) {
+    return running.values().stream().allMatch(broker -> broker.knowsRates(topic));
+  }
+
+  boolean knowsSizes(String topic) {
+    return running.values().stream().allMatch(broker -> broker.knowsSizes(topic));
+  }
+
   private Optional<Gap> gapOf(Stream<Optional<Gap>> ofBrokers) {
     if (!begun) {
       return Optional.of(Gap.PENDING);

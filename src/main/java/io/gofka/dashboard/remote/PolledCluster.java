@@ -241,7 +241,7 @@ public final class PolledCluster implements Cluster {
       case OFFSETS -> brokers.offsetsGap();
       case RATES -> brokers.ratesGap();
       case SIZES -> brokers.sizesGap();
-      case GROUPS -> brokers.groupsGap();
+      case GROUPS -> brokers.groupsGap().or(this::hiddenGroups);
       case TRANSACTIONS -> transactions.gap();
       case SETTINGS -> settings.gap();
       case ACLS -> access.acls().state().gap();
@@ -249,6 +249,29 @@ public final class PolledCluster implements Cluster {
       case QUOTAS -> access.quotas().state().gap();
       case INTERNALS -> Optional.of(INTERNALS);
     };
+  }
+
+  /**
+   * Without Describe on the cluster, ListGroups silently leaves groups out. DescribeAcls needs the
+   * same permission, and says so.
+   */
+  private Optional<Gap> hiddenGroups() {
+    return gap(Gap.Part.ACLS)
+        .filter(gap -> gap.kind() == Gap.Kind.FORBIDDEN)
+        .flatMap(
+            gap ->
+                Gaps.partial(
+                    "Groups may be missing. The brokers list only the groups that this user may describe."));
+  }
+
+  @Override
+  public boolean knowsSizes(String topic) {
+    return brokers.knowsSizes(topic);
+  }
+
+  @Override
+  public boolean knowsRates(String topic) {
+    return brokers.knowsRates(topic);
   }
 
   @Override

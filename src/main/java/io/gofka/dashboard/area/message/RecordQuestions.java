@@ -10,6 +10,7 @@ import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.platform.security.Operation;
 import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.RecordDecoder;
@@ -230,12 +231,21 @@ final class RecordQuestions {
             record -> {
               if (record == null || record.offset() != offset) {
                 throw Refused.notFound(
-                    place + " It was deleted by age, size or key, or nothing was written there.");
+                    place
+                        + " It was deleted by age, size or key, or nothing was written there."
+                        + otherCauses());
               }
               lastIsUncommitted = uncommitted;
               keep(record);
               return record;
             });
+  }
+
+  /** A node tells these cases apart by the batch, before it reads the record. */
+  private String otherCauses() {
+    return context.cluster().gap(Gap.Part.INTERNALS).isEmpty()
+        ? ""
+        : " The offset may also be a transaction's marker, or hidden by an open or aborted transaction.";
   }
 
   private void keep(KafkaRecord<byte[], byte[]> record) {

@@ -236,7 +236,7 @@ record Health(
    * level OK, so call this method last.
    */
   Health withGaps(Optional<Gap> metadata, Optional<Gap> quorum) {
-    if (metadata.isPresent() && metadata.get().kind() != Gap.Kind.PARTIAL) {
+    if (metadata.isPresent()) {
       return new Health(
           metadata.get().kind() == Gap.Kind.PENDING ? Level.UNKNOWN : Level.BAD,
           "The health of the cluster is unknown.",

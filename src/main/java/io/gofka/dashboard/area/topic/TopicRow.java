@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
@@ -68,8 +67,8 @@ record TopicRow(
         rate,
         busiest,
         most,
-        cluster.gap(Gap.Part.SIZES).isEmpty(),
-        cluster.gap(Gap.Part.RATES).isEmpty());
+        cluster.knowsSizes(topic.name()),
+        cluster.knowsRates(topic.name()));
   }
 
   /** Removes the fields of this topic, or of a partition of it, that would be a false zero. */

@@ -103,6 +103,7 @@ final class TopicView implements View {
     if (sums.known() > 0) {
       state
           .put("records", sums.records())
+          .put("partial", sums.known() < topic.partitions().size())
           .put("size", sums.sizeBytes())
           .put("rate", rounded(sums.recordsPerSecond()));
       if (sums.skew() > TopicRow.SKEWED) {

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
@@ -117,7 +118,7 @@ final class TopicsView implements View {
             .put("leaderlessText", leaderless.text())
             .put("behind", behind.all())
             .put("behindText", behind.text());
-    if (!all.stream().allMatch(TopicRow::hasRate)) {
+    if (cluster.gap(Gap.Part.RATES).isPresent() || !all.stream().allMatch(TopicRow::hasRate)) {
       sums.remove("rate");
       return sums;
     }

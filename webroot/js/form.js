@@ -3,7 +3,7 @@
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { connection, events } from './feed.js';
 import { hasLongName } from './parts.js';
-import { rights } from './rights.js';
+import { rights, rightsKnown } from './rights.js';
 
 let box;
 let closed = () => {};
@@ -11,6 +11,7 @@ let redraw = () => {};
 
 // Without a connection nothing can be sent.
 events.addEventListener('state', () => redraw());
+rightsKnown.then(() => redraw());
 
 function dialog() {
   if (box) return box;

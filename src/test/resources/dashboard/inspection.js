@@ -138,7 +138,7 @@ async function overflows() {
 /** What axe finds by these rules, or by all if none is given. */
 async function violations(rules) {
   const exclude = [...document.querySelectorAll(FURTHER_ROWS)];
-  const feed = document.querySelector('.rail') && await import('/js/feed.js'); // The login page has none.
+  const feed = document.querySelector('.rail') && await import(`${BASE}/js/feed.js`); // The login page has none.
   document.getAnimations().forEach(animation => animation.finish()); // Colours on their way to the other theme.
   const wasPaused = feed?.live.paused;
   feed?.pause(true); // Axe takes many frames, and expects its elements to stay.

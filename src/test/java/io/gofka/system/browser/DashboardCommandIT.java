@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.web.SecuredNode;
+import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.DashboardProcess;
@@ -51,16 +52,19 @@ class DashboardCommandIT {
     node.close();
   }
 
-  private String open(String user, String option) throws IOException {
+  private DashboardProcess start(String user, String option) throws IOException {
     Path password = Files.writeString(folder.resolve("password"), user + user);
-    dashboard =
-        DashboardProcess.start(
-            "SASL_PLAINTEXT://" + bootstrap,
-            "--user",
-            user,
-            "--password-file",
-            password.toString(),
-            option);
+    return DashboardProcess.start(
+        "SASL_PLAINTEXT://" + bootstrap,
+        "--user",
+        user,
+        "--password-file",
+        password.toString(),
+        option);
+  }
+
+  private String open(String user, String option) throws IOException {
+    dashboard = start(user, option);
     BROWSER.open(dashboard.page() + "/");
     return dashboard.page();
   }
@@ -150,6 +154,24 @@ class DashboardCommandIT {
     node.close();
     BROWSER.see("No news from the cluster.");
     assertNotShown("healthy");
+  }
+
+  @Test
+  @InLongRuns
+  void wrongLoginAndPortInUseEndTheCommand() throws IOException {
+    assertFails(start("nobody", "--commands"), "password");
+    assertFails(
+        start("admin", "--http-port=" + node.page().getPort()), "Choose another --http-port");
+  }
+
+  private static void assertFails(DashboardProcess command, String reason) {
+    try (command) {
+      var result = command.process().await(Hang.LIMIT);
+      assertEquals(1, result.exitCode(), result.all());
+      assertEquals("", result.out());
+      assertEquals(
+          1, result.err().lines().filter(line -> line.contains(reason)).count(), result.err());
+    }
   }
 
   @Test

@@ -88,7 +88,7 @@ export function open(main, { query: asked }) {
       begin({ ...query, ...change });
     };
     return html`<tr><td class="clip"><a href=${`/groups/${encodeURIComponent(name)}`} title=${name}>${name}</a> <span class="quiet small wide">application</span></td>
-      <td><button class="btn tiny" type="button" aria-expanded=${shown} title=${`Internal topics of ${name}`} @click=${toggle}>${shown ? 'Hide' : 'Show'} ${plural(app.topics, 'topic')}</button></td>
+      <td><button class="btn tiny" type="button" aria-expanded=${shown} title=${`Internal topics of ${name}`} @click=${toggle}>${`${shown ? 'Hide' : 'Show'} ${plural(app.topics, 'topic')}`}</button></td>
       <td class="num wide">${count(app.partitions)}</td><td class="wide"></td><td class="num">${sum(app, app.records, count)}</td><td class="num wide">${sum(app, app.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
       <td class="num t wide">${sum(app, app.rate, count)}</td><td class="wider widest"></td><td class="wider"></td><td class="wider"></td></tr>`;
   }

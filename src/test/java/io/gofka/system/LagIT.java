@@ -33,7 +33,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Finds and skips the record at which a group stands. Kafka's clients write, commit and judge. */
 class LagIT {
   @RegisterExtension
-  static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("lag"));
+  static final BrokerFixture FIXTURE =
+      new BrokerFixture(BrokerSettings.named("lag").with("log.cleaner.backoff.ms", "200"));
 
   private static Admin admin;
   private static Gofka gofka;
@@ -114,6 +115,9 @@ class LagIT {
       Await.until("only a marker is left", () -> next(7).kind() == Kind.NONE);
       producer.beginTransaction();
       send(producer, "paid", "8", "9");
+      KafkaClients.createTopic(admin, "other", 2, Map.of());
+      commit("books", "other", 0);
+      assertTrue(await(skip(0, 0)).toString().contains("It has no offset there yet"));
       commit("books", "paid", 1);
 
       assertEquals(new NextRecord(Kind.RECORD, 4, OptionalLong.of(2)), next(1));
@@ -155,6 +159,31 @@ class LagIT {
       Await.until("the consumer goes on", () -> !consumer.processed().isEmpty());
       assertEquals(List.of("after"), consumer.processed());
     }
+  }
+
+  @Test
+  @InLongRuns
+  void recordAfterAGapOfCompactionIsSkipped() throws Exception {
+    KafkaClients.createTopic(
+        admin,
+        "table",
+        2,
+        Map.of("cleanup.policy", "compact", "segment.ms", "100", "min.cleanable.dirty.ratio", "0"));
+    var partition = new TopicPartition("table", 1);
+    try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of())) {
+      send(producer, "table", "read", "key", "key", "key");
+      Await.until(
+          "offsets 1 and 2 are compacted away",
+          () -> {
+            send(producer, "table", "rolls the segment");
+            return await(lags.nextRecords(Map.of(partition, 1L))).get(partition).offset() == 3;
+          });
+    }
+    commit("cache", "table", 1);
+    assertRefused(
+        "the next record is at offset 3", lags.planSkip("cache", new SkipTarget(partition, 1, 1)));
+    await(await(lags.planSkip("cache", new SkipTarget(partition, 3, 3))).apply());
+    assertEquals(4, committed("cache", "table"));
   }
 
   private static String commandAfter(String label, String text) {

@@ -17,6 +17,9 @@ public final class LagWatch {
   /** A commit is overdue after so many of the pauses that were seen between commits. */
   private static final int OVERDUE_PAUSES = 3;
 
+  /** Otherwise, a long standstill would hide the next standstill for hours. */
+  private static final long MAX_OVERDUE_MS = 900_000;
+
   /** A longer time between two samples wasn't watched. */
   private static final long MAX_STEP_MS = 5_000;
 
@@ -103,6 +106,7 @@ public final class LagWatch {
 
   private static boolean isOverdue(PartitionProgress partition, long intervalMs) {
     long pauseMs = Math.max(intervalMs, partition.lastPauseMs());
-    return partition.standsMs() >= Math.max(MIN_WATCH_MS, OVERDUE_PAUSES * pauseMs);
+    return partition.standsMs()
+        >= Math.max(MIN_WATCH_MS, Math.min(OVERDUE_PAUSES * pauseMs, MAX_OVERDUE_MS));
   }
 }

@@ -76,7 +76,21 @@ final class RecordSkips {
                 change.nextOffset() == target.offset()
                     ? Future.succeededFuture(found)
                     : next(change.nextOffset()))
-        .map(first -> reset.saying(sentence(first)));
+        .map(this::sentence)
+        .compose(sentence -> withoutOffset().map(warning -> reset.saying(sentence + warning)));
+  }
+
+  /** A consumer that began at the end would be moved back. */
+  private Future<String> withoutOffset() {
+    var key = new io.gofka.client.TopicPartition(partition.topic(), partition.partition());
+    return parts
+        .lags()
+        .committed(group)
+        .map(
+            offsets ->
+                offsets.containsKey(key)
+                    ? ""
+                    : ". It has no offset there yet, and will read all later records, whatever auto.offset.reset says");
   }
 
   private Future<NextRecord> next(long from) {

@@ -14,6 +14,7 @@ import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.streams.ApplicationTopics;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,17 @@ final class ResetGroup implements Callable<Integer> {
       throw connection.mistake(
           "Group '%s' has no offsets in any topic; give --topic TOPIC".formatted(group));
     }
-    return offsets.keySet().stream().map(TopicPartition::topic).distinct().toList();
+    List<String> topics = offsets.keySet().stream().map(TopicPartition::topic).distinct().toList();
+    var streams = new ApplicationTopics(group::equals, any -> true);
+    topics.stream()
+        .filter(name -> streams.applicationOf(name).isPresent())
+        .findFirst()
+        .ifPresent(
+            name ->
+                connection.warn(
+                    "'%s' looks like an internal topic of Streams. The application keeps its state, so records that it reads again count twice. To start over, use 'gofka streams reset', or the reset tool of Kafka Streams."
+                        .formatted(name)));
+    return topics;
   }
 
   private List<ResetTarget> listed() {

@@ -122,7 +122,8 @@ final class LagRule {
         watch.partitions().stream()
             .collect(Collectors.toMap(PartitionProgress::owner, it -> it, FURTHER));
     Predicate<PartitionProgress> byOwner =
-        it -> knowsOwners && furthestByOwner.get(it.owner()).hasOvertaken(it);
+        it ->
+            knowsOwners && furthestByOwner.get(it.owner()).hasOvertaken(it) && !mayWaitItsTurn(it);
     List<PartitionProgress> stuck =
         only(waiting, byOwner.or(it -> isOvertaken(it) && !mayBeBusy(it)));
     return first(stuck)
@@ -142,6 +143,11 @@ final class LagRule {
 
   private boolean isOvertaken(PartitionProgress partition) {
     return furthest.orElseThrow().hasOvertaken(partition);
+  }
+
+  /** A member with a backlog reads its fetches in no fixed order. */
+  private boolean mayWaitItsTurn(PartitionProgress partition) {
+    return busyOwners.contains(partition.owner()) && partition.standsMs() < MAX_BATCH_MS;
   }
 
   private boolean mayBeBusy(PartitionProgress partition) {
@@ -182,7 +188,7 @@ final class LagRule {
                             rate(it.arrivalsPerSecond()),
                             rate(meanOfOthers(it)),
                             rate(it.readsPerSecond())),
-                    "Only one member can read a partition. Spread the keys more evenly, or make the consumer faster."
+                    "Only one member can read a partition. Spread the keys more evenly over several members, or make the consumer faster."
                         + standstill(),
                     positions(waiting)));
   }

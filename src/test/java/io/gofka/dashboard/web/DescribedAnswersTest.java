@@ -36,6 +36,7 @@ class DescribedAnswersTest {
       POST /acls ?user=ann&operation=read&kind=topic&name=orders
       POST /user-groups {'group':'team','user':'ann'}
       GET /permission ?user=ann&operation=read&kind=topic&name=orders
+      GET /groups/{group}/skip ?topic=orders&partition=0&offset=0
       GET /groups/{group}/move ?topic=orders&to=end
       GET /topics/{topic}/partitions/{partition}/markers ?offset=0
       GET /moves/plan ?kind=balance

@@ -126,6 +126,15 @@ class LagWatchTest {
   }
 
   @Test
+  void memberWithABacklogMayReadItsFetchesInAnyOrderForSomeMinutes() {
+    partition("a", every(5, 0, line(900, 8)), TEN_A_SECOND);
+    partition("a", AT_FIVE, TEN_A_SECOND);
+    assertEquals(5, watchUntil(299).positions().get(0).offset());
+    assertEquals(Set.of(Kind.UNKNOWN, Kind.SLOW_GROUP), seen);
+    assertEquals(Kind.STUCK_PARTITION, watchUntil(300).kind());
+  }
+
+  @Test
   void partitionThatWaitsItsTurnIsNotStuck() {
     partition("a", every(5, 0, second -> 3 * second), TEN_A_SECOND);
     partition("a", AT_FIVE, TEN_A_SECOND);

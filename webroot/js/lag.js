@@ -42,7 +42,7 @@ const waiting = ({ records }) => `${records > 1 ? 'Up to ' : ''}${plural(records
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
   const name = brief(group.group);
-  if (group.records === undefined) return [`The lag of ${name} is not known.`, 'No leader has told where some of its partitions end.'];
+  if (group.records === undefined) return [`The lag of ${name} is not known.`, group.partitions ? 'No leader has told where some of its partitions end.' : 'It has no offsets in the topics that your login may describe.'];
   if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${waiting(group)}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;

@@ -103,7 +103,7 @@ export function open(main, { query: asked }) {
 
   /** One bar for each partition: a tall one is skew, seen at once. */
   const skyline = ({ bars = [], partitions }) => html`<div class="sky" role="img" aria-label=${plural(partitions, 'partition')} title=${plural(partitions, 'partition')}>${bars.map((share, p) => html`<i data-p=${p % 6} ${css({ '--x': Math.max(0.06, share) })}></i>`)}${partitions > bars.length
-    ? html`<span class="small quiet">${bars.length ? '+' : ''}${count(partitions - bars.length)}</span>` : nothing}</div>`;
+    ? html`<span class="small quiet">${bars.length ? `+${count(partitions - bars.length)}` : '–'}</span>` : nothing}</div>`;
 
   const readers = names => (names.length ? names.map((name, i) => html`${i ? ', ' : ''}${typeof name === 'number' ? `${name} more` : html`<a href=${`/groups/${encodeURIComponent(name)}`}>${name}</a>`}`) : html`<span class="quiet">${gap('groups') ? 'unknown' : 'nobody'}</span>`);
 

@@ -165,6 +165,7 @@ public final class PolledCluster implements Cluster {
   private void forget() {
     List.of(metadata.state(), quorum.state(), transactions.state()).forEach(Poll::forget);
     access.states().forEach(Poll::forget);
+    settings.forget();
     brokers.forget();
   }
 

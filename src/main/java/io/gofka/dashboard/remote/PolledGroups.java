@@ -40,6 +40,13 @@ final class PolledGroups {
   private static final Optional<Gap> HIDDEN_TOPIC =
       Gaps.partial("Groups are missing that read topics which this user may not describe.");
 
+  private static final long OLD_MS = 30_000;
+  private static final Optional<Gap> OLD =
+      Gaps.partial(
+          "The figures of some groups are more than "
+              + OLD_MS / 1_000
+              + " s old. Open a group to read it now.");
+
   private static final class Entry {
     private ListedGroup listed;
     private ReportedGroup report = ReportedGroup.UNKNOWN;
@@ -201,7 +208,13 @@ final class PolledGroups {
             section.put(id, entry.report);
           }
         });
-    missing = Gaps.ofAll(entries.values().stream().map(entry -> entry.gap));
+    long nowMs = source.clock().nowMs();
+    missing =
+        Gaps.ofAll(
+            entries.values().stream()
+                .map(
+                    entry ->
+                        entry.gap.isEmpty() && nowMs - entry.dueMs > OLD_MS ? OLD : entry.gap));
   }
 
   Report addTo(Report report) {

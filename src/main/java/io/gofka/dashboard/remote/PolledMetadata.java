@@ -59,8 +59,7 @@ final class PolledMetadata {
   PolledMetadata(Source source, PolledQuorum quorum) {
     this.source = source;
     this.quorum = quorum;
-    this.poll =
-        new Poll(source.clock(), "The cluster doesn't answer, so what is shown is outdated.");
+    this.poll = new Poll(source.clock(), "What is shown is outdated.");
   }
 
   Poll state() {

@@ -157,13 +157,17 @@ final class PolledQuorum {
    */
   NodeState node(int id, Optional<NodeState> broker) {
     Report report = broker.map(NodeState::report).orElseGet(Report::new);
+    Optional<NoReport> silence = silence(controllers.get(id));
+    // A fenced broker has no time of its own, and without a time its controller would look well.
+    Optional<Long> brokerHeardAtMs =
+        broker.map(NodeState::heardAtMs).filter(atMs -> atMs > 0 || silence.isEmpty());
     return new NodeState(
         nameOf(id),
         id,
         broker.isPresent() ? Set.of(Role.BROKER, Role.CONTROLLER) : Set.of(Role.CONTROLLER),
         Optional.empty(),
-        broker.map(NodeState::heardAtMs).orElse(heardAtMs.get(id)),
-        broker.map(NodeState::lost).orElseGet(() -> silence(controllers.get(id))),
+        brokerHeardAtMs.orElse(heardAtMs.get(id)),
+        broker.map(NodeState::lost).orElse(silence),
         report.with(ReportedRaft.SECTION, raft(id)));
   }
 

@@ -62,6 +62,14 @@ final class PolledSettings {
     }
   }
 
+  /** The answers so far count no longer. */
+  void forget() {
+    readings.clear();
+    known = HashTreePSet.empty();
+    missing = findMissing();
+    poll.forget();
+  }
+
   /** Reads all topics again. */
   void hurry() {
     long nowMs = source.clock().nowMs();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.area.node.NodeCondition;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.Gap.Kind;
@@ -17,6 +18,7 @@ import io.gofka.support.InCi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +85,7 @@ class PolledClusterTest {
     kafka.errors.put(ApiKey.DESCRIBE_GROUPS, ErrorCode.GROUP_AUTHORIZATION_FAILED);
     kafka.watch();
     kafka.errors.clear();
-    kafka.pass(59);
+    kafka.leap(59);
 
     assertGap(Kind.FORBIDDEN, Part.SIZES, "CLUSTER_AUTHORIZATION_FAILED");
     assertGap(Kind.FORBIDDEN, Part.SETTINGS, "TOPIC_AUTHORIZATION_FAILED");
@@ -105,7 +107,7 @@ class PolledClusterTest {
     assertEquals(List.of(), events());
 
     kafka.retentionMs = "2000";
-    kafka.pass(60);
+    kafka.leap(60);
 
     assertEquals(
         Set.of(
@@ -141,6 +143,7 @@ class PolledClusterTest {
 
   @Test
   void silentClusterHasNoCurrentPart() throws Exception {
+    kafka.offerTransactions();
     kafka.watch();
     List.of(1, 2, 3).forEach(kafka.brokers::silence);
     kafka.jump(Poll.SLOW_MS);
@@ -172,6 +175,7 @@ class PolledClusterTest {
 
     assertEquals(before, kafka.requests());
     assertGap(Kind.PENDING, Part.METADATA, "");
+    assertFalse(kafka.get(() -> cluster.knowsSettings("t0")));
     assertEquals(Optional.empty(), log());
 
     kafka.watch();
@@ -191,6 +195,27 @@ class PolledClusterTest {
 
     assertGap(Kind.PENDING, Part.RATES, "");
     assertEquals(2, kafka.get(cluster::image).topicsById().size());
+  }
+
+  @Test
+  void controllerOfADeadNodeDoesNotLookWell() throws Exception {
+    kafka.brokers.offer(ApiKey.DESCRIBE_QUORUM, 0, 2);
+    kafka.brokers.offer(ApiKey.DESCRIBE_CLUSTER, 0, 2);
+    kafka.brokers.fence(3);
+    kafka.watch();
+    kafka.pass(4);
+
+    assertEquals(
+        List.of(false, false, true),
+        kafka.get(cluster::nodes).values().stream()
+            .map(
+                node ->
+                    NodeCondition.ofController(
+                        node, Optional.empty(), OptionalLong.empty(), cluster.nowMs()))
+            .map(condition -> condition.trouble().isPresent())
+            .toList());
+    assertEquals(1, kafka.get(cluster::image).controllerId());
+    assertEquals(List.of(), events());
   }
 
   private Optional<LeaderReports.LogState> log() throws Exception {

@@ -8,6 +8,8 @@ import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.cluster.Gap;
+import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.support.InCi;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -102,6 +104,38 @@ class PolledLagTest {
 
     assertEquals(seen, lag().leavesRecordsUnread());
     assertTrue(lag().knowsAge() && lag().behindMs() > 12_000, lag()::toString);
+  }
+
+  @Test
+  void oldFiguresAreAGapAndTheOpenGroupIsReadFirst() throws Exception {
+    start(1_500);
+    kafka.watch();
+    kafka.pass(3);
+    JsonObject open = JsonObject.of("names", JsonObject.of("g0", true));
+    kafka.run(() -> kafka.cluster.interest(ReportedGroup.SECTION, open));
+    kafka.leap(40);
+
+    assertTrue(
+        kafka
+            .get(() -> kafka.cluster.gap(Gap.Part.GROUPS))
+            .orElseThrow()
+            .why()
+            .contains("30 s old"));
+    for (int offset = 1; offset <= 2; offset++) {
+      kafka.committed = offset;
+      kafka.pass(1);
+      assertEquals((100L - offset) * ScriptedKafka.PARTITIONS, lag().records());
+    }
+  }
+
+  @Test
+  void idleGroupWithoutVisibleOffsetsHasNoKnownLag() throws Exception {
+    start(1);
+    kafka.withMembers = false;
+    kafka.committed = -1;
+    kafka.watch();
+
+    assertFalse(lag().knowsRecords());
   }
 
   private GroupLag lag() throws Exception {

@@ -21,6 +21,7 @@ class PollingBudgetTest {
   @BeforeEach
   void start() throws Exception {
     kafka = new ScriptedKafka(500, 10_000);
+    kafka.offerTransactions();
   }
 
   @AfterEach

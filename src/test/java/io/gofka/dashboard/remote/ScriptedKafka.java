@@ -7,6 +7,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.protocol.message.DescribeConfigsRequest;
 import io.gofka.protocol.message.DescribeConfigsResponse;
 import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
@@ -17,6 +18,7 @@ import io.gofka.protocol.message.DescribeLogDirsResponse;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.gofka.protocol.message.DescribeProducersResponse;
+import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
@@ -78,9 +80,7 @@ final class ScriptedKafka implements Clock {
             ApiKey.DESCRIBE_GROUPS,
             ApiKey.OFFSET_FETCH,
             ApiKey.DESCRIBE_CONFIGS,
-            ApiKey.DESCRIBE_LOG_DIRS,
-            ApiKey.DESCRIBE_PRODUCERS,
-            ApiKey.LIST_TRANSACTIONS));
+            ApiKey.DESCRIBE_LOG_DIRS));
     IntStream.range(0, topics).forEach(number -> brokers.create("t" + number, PARTITIONS));
     client = Gofka.connect(brokers.node(1).address().toString());
     cluster = new PolledCluster(vertx, client, this);
@@ -96,6 +96,12 @@ final class ScriptedKafka implements Clock {
     return FIRST_TIMESTAMP_MS + nowMs();
   }
 
+  /** Not the default, because the client pauses between its searches for transactions. */
+  void offerTransactions() {
+    brokers.offer(ApiKey.DESCRIBE_PRODUCERS, 0, 0);
+    brokers.offer(ApiKey.LIST_TRANSACTIONS, 0, 0);
+  }
+
   /** Opens a page, and waits for the first answers. */
   void watch() throws Exception {
     run(() -> cluster.watched(true));
@@ -108,6 +114,12 @@ final class ScriptedKafka implements Clock {
       jump(1_000);
       settle();
     }
+  }
+
+  /** Waits only for the answers at the end of this time. */
+  void leap(int seconds) throws Exception {
+    jump(1_000L * seconds);
+    settle();
   }
 
   /** Sends what is due after this time, and waits for no answer. */
@@ -162,6 +174,8 @@ final class ScriptedKafka implements Clock {
       case OFFSET_FETCH -> committed((OffsetFetchRequest) asked.request());
       case DESCRIBE_CONFIGS -> settings((DescribeConfigsRequest) asked.request(), error);
       case DESCRIBE_LOG_DIRS -> directories().errorCode(error);
+      case DESCRIBE_QUORUM -> quorum();
+      case DESCRIBE_CLUSTER -> new DescribeClusterResponse();
       case DESCRIBE_PRODUCERS -> new DescribeProducersResponse();
       default -> new ListTransactionsResponse();
     };
@@ -184,6 +198,21 @@ final class ScriptedKafka implements Clock {
       answer.topics().add(found);
     }
     return answer;
+  }
+
+  /** Node 1 leads, and has never heard of node 3. A test must offer the API. */
+  private DescribeQuorumResponse quorum() {
+    var log = new DescribeQuorumResponse.PartitionData().leaderId(1);
+    for (int id = 1; id <= 3; id++) {
+      log.currentVoters()
+          .add(
+              new DescribeQuorumResponse.ReplicaState()
+                  .replicaId(id)
+                  .logEndOffset(id == 3 ? -1 : 5)
+                  .lastFetchTimestamp(id == 3 ? -1 : timestampMs()));
+    }
+    return new DescribeQuorumResponse()
+        .topics(List.of(new DescribeQuorumResponse.TopicData().partitions(List.of(log))));
   }
 
   private ListGroupsResponse listed(int brokerId) {

@@ -52,7 +52,11 @@ final class Picture {
 
   /** Records that all brokers get from producers each second. Empty while that is unknown. */
   static OptionalLong records(Cluster cluster) {
-    if (cluster.gap(Gap.Part.RATES).or(() -> cluster.gap(Gap.Part.METADATA)).isPresent()) {
+    if (cluster
+        .gap(Gap.Part.RATES)
+        .or(() -> cluster.gap(Gap.Part.OFFSETS))
+        .or(() -> cluster.gap(Gap.Part.METADATA))
+        .isPresent()) {
       return OptionalLong.empty();
     }
     boolean hasTraffic = cluster.gap(Gap.Part.INTERNALS).isEmpty();

@@ -41,7 +41,7 @@ public record GroupLag(
     RECORDS_AND_AGE,
     /** The time of a waiting record is unknown. */
     RECORDS,
-    /** The end of a partition is unknown, so both figures are too small. */
+    /** Offsets or log ends are missing, so both figures are too small. */
     NOTHING
   }
 

@@ -80,8 +80,9 @@ final class TrackedGroup {
     // The offsets of a polled group were true when they were read, and may have moved on since.
     boolean polled = report.polledAt().isPresent();
     long readMs = report.polledAt().orElse(nowMs);
-    boolean complete = true;
-    boolean exact = true;
+    // Brokers leave out the offsets in topics that the user may not describe.
+    boolean complete = !polled || !positions.isEmpty() || report.members() > 0;
+    boolean exact = complete;
     long records = 0;
     long behindMs = 0;
     long arrivedMs = 0;

@@ -103,6 +103,6 @@ record TopicRow(
   double skew() {
     return !hasRate || topic.partitions().size() == 1 || recordsPerSecond < MEANINGFUL_RATE
         ? 1
-        : busiestPerSecond / (recordsPerSecond / topic.partitions().size());
+        : busiestPerSecond / (recordsPerSecond / known);
   }
 }

@@ -118,7 +118,8 @@ final class TopicsView implements View {
             .put("leaderlessText", leaderless.text())
             .put("behind", behind.all())
             .put("behindText", behind.text());
-    if (cluster.gap(Gap.Part.RATES).isPresent() || !all.stream().allMatch(TopicRow::hasRate)) {
+    if (cluster.gap(Gap.Part.RATES).or(() -> cluster.gap(Gap.Part.OFFSETS)).isPresent()
+        || !all.stream().allMatch(TopicRow::hasRate)) {
       sums.remove("rate");
       return sums;
     }

@@ -83,7 +83,7 @@ export const loading = (rows = 6) => html`<div class="pad load" aria-busy="true"
  * What to do next where there is nothing to show: a title, a sentence, a `command` to copy, and buttons.
  * Commands name this cluster's own address: {@link brokers} in shell.js.
  */
-export const empty = (title, sentence, command, buttons = nothing) => html`<div class="empty"><h3>${title}</h3><p class="quiet">${sentence}</p>
+export const empty = (title, sentence, command, buttons = nothing) => html`<div class="empty"><h3 aria-level="2">${title}</h3><p class="quiet">${sentence}</p>
   ${command ? html`<pre tabindex="0">${command}</pre>` : nothing}<div class="bar">${command ? html`<button class="btn" type="button" data-offline @click=${() => copy(command)}>Copy</button>` : nothing}${buttons}</div></div>`;
 
 /** A link to the manual, such as `groups#assignors`. It opens in a new tab, so the cluster stays in view. */

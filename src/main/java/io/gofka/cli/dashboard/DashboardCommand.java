@@ -58,15 +58,20 @@ public final class DashboardCommand implements Callable<Integer> {
       throw connection.mistake("--http-port takes 0 to " + LAST_PORT + ", not " + httpPort);
     }
     registry.check(connection);
-    return connection.use(pollClient -> connection.use(client -> serve(client, pollClient)));
+    Vertx vertx = ClientThreads.ownVertx();
+    try {
+      return connection.use(
+          pollClient -> connection.use(client -> serve(vertx, client, pollClient)));
+    } finally {
+      vertx.close(); // After the clients, whose last answers need its event loop.
+    }
   }
 
-  private int serve(Gofka client, Gofka pollClient) throws InterruptedException {
+  private int serve(Vertx vertx, Gofka client, Gofka pollClient) throws InterruptedException {
     var dashboard =
         new StandaloneDashboard(
             new StandaloneDashboard.Settings(
                 client, pollClient, findRegistry(Tools.of(client)), httpPort, commands));
-    Vertx vertx = ClientThreads.ownVertx();
     try {
       await(vertx.deployVerticle(dashboard));
       announce(dashboard.url());
@@ -81,8 +86,6 @@ public final class DashboardCommand implements Callable<Integer> {
                     .formatted(httpPort, refused.getMessage())));
       }
       throw failure;
-    } finally {
-      vertx.close();
     }
   }
 

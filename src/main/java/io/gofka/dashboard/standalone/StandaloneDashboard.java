@@ -88,9 +88,9 @@ public final class StandaloneDashboard extends VerticleBase {
   @Override
   public Future<?> start() {
     cluster = new PolledCluster(vertx, settings.pollClient());
-    Future<Void> metadata = cluster.start();
+
     server = vertx.createHttpServer(serverOptions()).requestHandler(secret.guard(router()));
-    return metadata.compose(known -> server.listen(settings.port(), HOST));
+    return server.listen(settings.port(), HOST).compose(listening -> cluster.start());
   }
 
   /** The URL of the first page, with the token. Known after the start. */

@@ -169,8 +169,8 @@ class DashboardCommandIT {
       var result = command.process().await(Hang.LIMIT);
       assertEquals(1, result.exitCode(), result.all());
       assertEquals("", result.out());
-      assertEquals(
-          1, result.err().lines().filter(line -> line.contains(reason)).count(), result.err());
+      assertEquals(1, result.err().lines().count(), result.err());
+      assertTrue(result.err().contains(reason), result.err());
     }
   }
 

@@ -23,10 +23,13 @@ final class CellJson {
           JsonKind.OBJECT,
           JsonKind.ARRAY);
 
+  /** Milliseconds since 1970 have had so many digits since 1973. */
+  private static final int MIN_TIMESTAMP_DIGITS = 12;
+
   private static final Pattern WHOLE = Pattern.compile("-?(?:0|[1-9]\\d*+)");
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d");
   private static final Pattern FRACTION_OR_THOUSANDS =
-      Pattern.compile("[-+]?[1-9]\\d{0,2}[.,]\\d{3}");
+      Pattern.compile("[-−+]?[1-9]\\d{0,2}[.,]\\d{3}");
   private static final Pattern WITH_POINT = numbers('.', ',');
   private static final Pattern WITH_COMMA = numbers(',', '.');
   private static final Pattern ZERO_FRACTION = Pattern.compile("\\.0++$");
@@ -42,9 +45,13 @@ final class CellJson {
   /** Spreadsheets write semicolons in the countries that have a decimal comma. */
   private final boolean hasSemicolons;
 
+  /** Only commas between columns show that a point is the decimal mark. */
+  private final boolean hasCommas;
+
   CellJson(CsvHeader header, CsvOptions options) {
     this.options = options;
     this.hasSemicolons = header.delimiter() == ';';
+    this.hasCommas = header.delimiter() == ',' && header.columns().size() > 1;
   }
 
   /** The groups are the minus, the digits before and behind the mark, and the exponent. */
@@ -85,7 +92,12 @@ final class CellJson {
 
   private String typed(String text, Set<JsonKind> kinds) throws BadLineException {
     boolean takesNumbers = kinds.contains(JsonKind.NUMBER);
+    boolean takesDates = kinds.contains(JsonKind.DATE) || kinds.contains(JsonKind.INSTANT);
     if (takesNumbers && WHOLE.matcher(text).matches()) {
+      if (takesDates && text.length() < MIN_TIMESTAMP_DIGITS && !text.equals("0")) {
+        throw new BadLineException(
+            "probably a number of days or seconds; write a date, or name the column in --json-columns to send the number as it is");
+      }
       return text;
     }
     String word = text.toLowerCase(Locale.ROOT);
@@ -95,7 +107,7 @@ final class CellJson {
     if (kinds.contains(JsonKind.NULL) && word.equals("null")) {
       return word;
     }
-    if (kinds.contains(JsonKind.DATE) || kinds.contains(JsonKind.INSTANT)) {
+    if (takesDates) {
       return quoted(options.dates().iso(text, kinds.contains(JsonKind.INSTANT)));
     }
     if ((kinds.contains(JsonKind.OBJECT) || kinds.contains(JsonKind.ARRAY))
@@ -105,7 +117,13 @@ final class CellJson {
     if (!takesNumbers || NOT_FINITE.contains(text)) {
       return quoted(text); // The schema says what is wrong with it.
     }
-    return kinds.contains(JsonKind.FRACTION) ? number(text) : whole(number(text));
+    boolean takesFractions = kinds.contains(JsonKind.FRACTION);
+    if (options.decimalMark().isEmpty()
+        && !(hasCommas && takesFractions && text.contains("."))
+        && FRACTION_OR_THOUSANDS.matcher(text).matches()) {
+      throw new BadLineException("a fraction or a number in the thousands; set --decimal-mark");
+    }
+    return takesFractions ? number(text) : whole(number(text));
   }
 
   /** An exponent is refused: with it, a spreadsheet has rounded a long number. */
@@ -119,11 +137,7 @@ final class CellJson {
 
   private String number(String text) throws BadLineException {
     Optional<String> mark = options.decimalMark();
-    if (mark.isEmpty()
-        && (hasSemicolons || text.contains(","))
-        && FRACTION_OR_THOUSANDS.matcher(text).matches()) {
-      throw new BadLineException("a fraction or a number in the thousands; set --decimal-mark");
-    }
+
     Matcher number = (mark.equals(Optional.of(",")) ? WITH_COMMA : WITH_POINT).matcher(text);
     if (!number.matches()
         && !(mark.isEmpty() && hasSemicolons && number.usePattern(WITH_COMMA).matches())) {

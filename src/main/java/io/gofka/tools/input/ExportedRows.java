@@ -63,7 +63,7 @@ final class ExportedRows implements CsvInput.RowFormat {
     this.dates = csv.dates();
     this.converter = new CellJson(header, csv);
     this.keyColumn =
-        options.keyColumn().equals(Optional.of("key"))
+        options.keyColumn().equals(Optional.of("key")) && isPart("key", csv)
             ? Optional.empty()
             : KeyColumn.of(header, options);
     this.formatsColumn =
@@ -90,10 +90,28 @@ final class ExportedRows implements CsvInput.RowFormat {
       throw new BadLineException("--keep-partitions needs a column 'partition'");
     }
     if (formatsColumn < 0 && wholeColumns.containsKey(Part.VALUE)) {
+      refuseUnusedColumns(seen);
       options
           .warnings()
           .accept(
               "the column 'value' is sent as the whole value; --table makes every column a field of the value");
+    }
+  }
+
+  /**
+   * An ordinary table can have the columns topic and value, too, but hardly all parts of a record.
+   */
+  private void refuseUnusedColumns(Map<Part, Field> columns) throws BadLineException {
+    for (Field column : columns.values()) {
+      boolean unused =
+          column.part() == Part.TOPIC
+              || column.part() == Part.OFFSET
+              || (column.part() == Part.PARTITION && !options.keepPartitions());
+      if (unused && columns.size() < Part.values().length) {
+        throw new BadLineException(
+            "the column '%s' would not be sent; set --table to make every column a field of the value, or name it in --skip-columns"
+                .formatted(column.name()));
+      }
     }
   }
 
@@ -173,6 +191,10 @@ final class ExportedRows implements CsvInput.RowFormat {
     ColumnTree fields = fieldColumns.get(part);
     if (fields != null && !fields.isEmptyIn(cells)) {
       return row.text(name(part), fields.json(cells, converter), headers);
+    }
+    if (fields != null && part == Part.VALUE && options.missingValue().isEmpty()) {
+      throw new BadLineException(
+          "no field of the value is set, so the row is a tombstone or a record without these fields; export all columns to tell them apart");
     }
     if (!wholeColumns.containsKey(part)) {
       return row.missing(name(part));

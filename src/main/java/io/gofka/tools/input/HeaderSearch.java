@@ -115,6 +115,10 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
           "doesn't look like a header, because it has '%.40s'; add a row with the names of the columns, or set --header-line"
               .formatted(data.get()));
     }
+    if (mayBeSingleColumn()) {
+      throw new BadLineException(
+          "could be the header, or a row of a single column with commas; set --header-line, or --delimiter to ';' for a single column");
+    }
     if (rows.get(index).width() <= 2
         && hasGapBelow(rows, index)
         && dataIn(rows.get(index + 1)).isEmpty()) {
@@ -122,6 +126,16 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
           "could be the header or a title; set --header-line to %s or %s"
               .formatted(line(), rows.get(index + 1).line()));
     }
+  }
+
+  /** A spreadsheet that writes semicolons doesn't quote a cell such as "Doe, Jane". */
+  private boolean mayBeSingleColumn() {
+    List<String> names = rows.get(index).cells();
+    return delimiter == ','
+        && index > 0
+        && rows.get(index - 1).cells().size() == 1
+        && !hasGapBelow(rows, index - 1)
+        && (names.size() == 2 || names.stream().anyMatch(name -> name.startsWith(" ")));
   }
 
   private static Optional<String> dataIn(Row row) {

@@ -67,6 +67,7 @@ class CsvInputTest {
       ,id~0,a~1,b             # line 2: column 1 has '0', but no name
       id,a~1,x~id,a           # line 3: repeats the header
       1,x~2,y                 # line 1: doesn't look like a header
+      id~Doe, Jane~Roe, Max   # line 2: could be the header, or a row
       Shop,North~~id,a~1,x    # line 1: could be the header or a title
       """)
   void badRowIsNamedByItsLine(String text, String problem) throws IOException {
@@ -125,6 +126,7 @@ class CsvInputTest {
       , #   # "1 234,567"          # set --decimal-mark
       , #   # "1,234.50"           # {"n":1234.50}
       , #   # 12345678901234567891 # {"n":12345678901234567891}
+      | #   # 12.500               # set --decimal-mark
       , #   # TRUE                 # {"n":true}
       , #   # 007                  # make the field a string
       , #   # 5%                   # not a number such as 19.9
@@ -139,10 +141,10 @@ class CsvInputTest {
             Optional.empty(),
             CellDates.UNKNOWN,
             List.of("n"),
-            List.of(),
+            List.of("x"),
             false);
 
-    String row = read("n~" + cell, csv, null).get(0);
+    String row = read("x" + delimiter + "n~" + delimiter + cell, csv, null).get(0);
 
     assertTrue(row.endsWith(end), row);
   }
@@ -170,8 +172,35 @@ class CsvInputTest {
     assertEquals(
         List.of(
             "line 2 007 {\"to\":{\"name\":\"=A1\"}}",
-            "line 3: no value; set --missing-value to tombstone or empty"),
+            "line 3: no field of the value is set, so the row is a tombstone or a record without these fields; export all columns to tell them apart"),
         read("key,value.to.name,value.note~=\"007\",'=A1,~k,,", CsvOptions.DEFAULT, null));
+  }
+
+  @Test
+  void columnIsUnusedOnlyInAnExport() throws IOException {
+    assertSome(
+        "line 1: the column 'topic' would not be sent",
+        read("topic,value~hall,21", CsvOptions.DEFAULT, null));
+    assertSome(
+        "line 2 k v",
+        read(
+            "topic,partition,offset,time,key,value,headers~t,0,0,,k,v,", CsvOptions.DEFAULT, null));
+  }
+
+  @Test
+  void skippedColumnCanBeTheKey() throws IOException {
+    var csv =
+        new CsvOptions(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            CellDates.UNKNOWN,
+            List.of(),
+            List.of("key"),
+            false);
+
+    assertEquals(List.of("line 2 k v"), read("key,value~k,v", csv, "key"));
   }
 
   @Test

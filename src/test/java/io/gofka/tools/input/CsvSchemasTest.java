@@ -167,6 +167,30 @@ class CsvSchemasTest {
     assertTrue(result.contains(expected), result);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      1767258840000,1 | "2026-01-01T09:14:00Z"
+      1767258840,1    | a number of days or seconds
+      46053,1         | a number of days or seconds
+      0,1.000         | set --decimal-mark
+      """)
+  void numberInAnotherUnitIsRefused(String row, String expected) throws IOException {
+    String schema =
+        """
+        {"type":"record","name":"O","fields":[{"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}},{"name":"n","type":"int"}]}
+        """;
+    RowOptions options =
+        Inputs.options(null, ofValues(encoder("v", SchemaType.AVRO, schema)), warning -> {});
+
+    String result =
+        InputCheck.of(Inputs.csv("at,n\n" + row, CsvOptions.DEFAULT, options), options).toString();
+
+    assertTrue(result.contains(expected), result);
+  }
+
   private SchemaEncoder encoder(String subject, SchemaType type, String text) {
     stored.add(subject, type, text);
     return SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty()).await();

@@ -25,6 +25,7 @@ const LABELS = {
   'date-order': 'Date order',
   'decimal-mark': 'Decimal mark',
   delimiter: 'Delimiter',
+  exact: 'Exact CSV',
   'header-line': 'Header line',
   json: `Type: ${TYPES.records}`,
   'json-columns': 'Number or JSON columns',

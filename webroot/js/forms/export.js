@@ -7,6 +7,7 @@ import { fileName, save } from '../record.js';
 
 /** The browser keeps the file until it is complete. */
 const MOST_BYTES = 200_000_000;
+const FORMATS = { jsonl: 'JSON lines', csv: 'CSV', 'csv-exact': 'Exact CSV' };
 const NO_SCHEMAS = 'Some records were searched and written as bytes.';
 
 export function open({ topic, query }) {
@@ -15,13 +16,13 @@ export function open({ topic, query }) {
   const draw = openForm({
     title: 'Export records',
     onlyReads: true,
-    fields: () => choice('format', 'Format', [['jsonl', 'JSON lines'], ['csv', 'CSV']], 'jsonl'),
+    fields: () => choice('format', 'Format', Object.entries(FORMATS), 'jsonl'),
     say: ({ format }) => ({
-      go: run?.going ? 'Stop and save' : `Export as ${format === 'csv' ? 'CSV' : 'JSON lines'}`,
+      go: run?.going ? 'Stop and save' : `Export as ${FORMATS[format]}`,
       failed: run?.format === format && run?.problem,
       text: run?.going ? `${plural(run.records, 'record')} so far. That is ${size(run.bytes)}.`
-        : run && run.format === format ? `${plural(run.records, 'record')} ${run.records === 1 ? 'is' : 'are'} in the file. ${run.remark || `That is the whole result, ${size(run.bytes)}.`}`
-        : `The whole result is exported, up to ${size(MOST_BYTES)}. Partition by partition, the oldest first, with full values. ${format === 'csv' ? 'The file has the chosen columns, or else all parts of a record.' : 'gofka produce --json reads the file.'}`,
+        : run && run.format === format ? `${plural(run.records, 'record')} ${run.records === 1 ? 'is' : 'are'} in the file. ${run.remark || `That is the whole result, ${size(run.bytes)}.`}${run.inexact ? ` ${run.inexact} To send the records again, choose “Exact CSV”.` : ''}`
+        : `The whole result is exported, up to ${size(MOST_BYTES)}. Partition by partition, the oldest first, with full values. ${format === 'csv' ? 'The file has the chosen columns, or else all parts of a record.' : `“Send file” and gofka produce ${format === 'jsonl' ? '--json' : '--csv'} read the file.`}`,
     }),
     send({ format }) {
       if (run?.going) run.stopped = true;
@@ -42,6 +43,7 @@ export function open({ topic, query }) {
         run.records += step.records;
         run.remark += leftOut(step);
         if ((step.registry || step.misfit) && !run.remark.includes(NO_SCHEMAS)) run.remark += `${NO_SCHEMAS} ${step.registry ?? step.misfit} `;
+        run.inexact ??= step.inexact;
         rest = step.rest;
         draw();
       }
@@ -50,7 +52,7 @@ export function open({ topic, query }) {
     }
     if (rest && !run.stopped && !run.problem) run.problem = `The export stopped at its limit of ${size(MOST_BYTES)}, after ${plural(run.records, 'record')}. ${endOf(rest)} Choose fewer records, or use gofka consume. ${run.remark}`;
     if (rest) run.remark += endOf(rest);
-    if (pieces.length && !closed) save(new Blob(pieces), fileName(topic, `${run.remark ? '-incomplete' : ''}.${format}`));
+    if (pieces.length && !closed) save(new Blob(pieces), fileName(topic, `${run.remark ? '-incomplete' : ''}.${format === 'jsonl' ? format : 'csv'}`));
     run.going = false;
     draw();
   }

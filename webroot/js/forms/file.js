@@ -10,7 +10,7 @@ import { toast } from '../parts.js';
 const TYPING_MS = 300;
 const MAX_WARNINGS = 10;
 const PREVIEW_ROWS = 3;
-const SHOWN_PROBLEMS = 4;
+const SHOWN_PROBLEMS = 3;
 
 export function open(query) {
   let file, checkedValues, timer, closed;
@@ -140,10 +140,10 @@ function ofCheck(check) {
       bad: 'Nothing was sent. Choose a topic and a file.',
       text: 'Choose a file with CSV or JSON lines. All rows are checked before any row is sent.',
     };
-  const [problem] = check.problems;
+  const problems = check.problems.slice(0, SHOWN_PROBLEMS).map(({ place, text }) => remark(place, text));
   const bad =
     check.failure ||
-    (problem && `The file can’t be sent. ${remark(problem.place, problem.text)}`) ||
+    (problems.length > 0 && `The file can’t be sent. ${problems.join(' ')}`) ||
     (check.done && !check.records && 'The file has no rows to send.');
   if (bad) return { go, bad, hard: true, picture: picture({ ...check, preview: [] }) };
   if (!check.done)
@@ -177,11 +177,8 @@ function ofRun(run, check) {
     : { go: 'Send the rest', text: `${progress} The other rows are not sent.` };
 }
 
-function picture({ preview, problems, warnings }) {
-  const remarks = [
-    ...[...warnings].map(([text, place]) => remark(place, text)),
-    ...problems.slice(1, SHOWN_PROBLEMS).map(({ place, text }) => remark(place, text)),
-  ];
+function picture({ preview, warnings }) {
+  const remarks = [...warnings].map(([text, place]) => remark(place, text));
   const cell = (text, missing) =>
     text === null ? html`<span class="quiet">${missing}</span>` : html`<code>${text}</code>`;
   const row = ({ place, key, value }) =>

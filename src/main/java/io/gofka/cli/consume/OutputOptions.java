@@ -31,6 +31,12 @@ public final class OutputOptions {
   private boolean csv;
 
   @Option(
+      names = "--exact",
+      description =
+          "With --csv: add the column 'formats', by which 'gofka produce --csv' restores binary data, schemas and tombstones.")
+  private boolean exact;
+
+  @Option(
       names = "--format",
       paramLabel = "TEXT",
       description =
@@ -47,7 +53,9 @@ public final class OutputOptions {
     checkCombinations(connection.json(), formats);
     List<Field> fields = columns == null ? List.of() : Field.list(columns);
     if (csv) {
-      return new CsvPrinter(decoder, fields);
+      return exact
+          ? CsvPrinter.exact(decoder)
+          : new CsvLossWarning(new CsvPrinter(decoder, fields), connection.err()::println);
     }
     if (connection.json()) {
       return columns == null ? new JsonPrinter(decoder) : ColumnPrinter.asJson(decoder, fields);
@@ -74,6 +82,9 @@ public final class OutputOptions {
   private void checkCombinations(boolean json, FormatOptions formats) {
     if (columns != null && columns.isBlank()) {
       throw new IllegalArgumentException("--columns takes fields such as 'key,value.status'");
+    }
+    if (exact && (!csv || columns != null)) {
+      throw new IllegalArgumentException("--exact is for --csv without --columns");
     }
     List<String> given = new ArrayList<>();
     add(given, csv, "--csv");

@@ -63,7 +63,7 @@ import picocli.CommandLine.Spec;
       "and timestamp are used, and their partition with --keep-partitions.",
       "",
       "With --csv, each row becomes a JSON object with a field for each column. What",
-      "'gofka consume --csv' has written becomes its records again. With --csv and",
+      "'gofka consume --csv --exact' prints becomes its records again. With --csv and",
       "--jsonl, nothing of a FILE is sent if a row is bad; the standard input is sent",
       "up to its first bad row.",
       "",

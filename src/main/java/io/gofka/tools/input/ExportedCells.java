@@ -32,8 +32,13 @@ record ExportedCells(CsvFormats formats, boolean hasFormats, RowOptions options)
   byte[] data(String part, String cell, List<Header> headers) throws BadLineException {
     String format = formats.get(part).orElse("");
     if (format.isEmpty()) {
-      if (!hasFormats && options.format(part) == DataFormat.AUTO) {
-        LineWarnings.ofBase64(part, cell).ifPresent(options.warnings());
+      if (!hasFormats
+          && options.format(part) == DataFormat.AUTO
+          && !options.schemas().encodes(part)
+          && LineWarnings.isBase64(cell)) {
+        throw new BadLineException(
+            "the %1$s could be text, or binary data in base64; set --%1$s-format to text or base64, or export it with --exact"
+                .formatted(part));
       }
       return cell.isEmpty() ? missing(part) : text(part, cell.getBytes(UTF_8), headers);
     }
@@ -79,7 +84,9 @@ record ExportedCells(CsvFormats formats, boolean hasFormats, RowOptions options)
         options
             .missingValue()
             .orElseThrow(
-                () -> new BadLineException("no value; set --missing-value to tombstone or empty"));
+                () ->
+                    new BadLineException(
+                        "no value; set --missing-value to tombstone or empty, or export it with --exact"));
     return meaning == MissingValue.EMPTY ? new byte[0] : null;
   }
 
@@ -118,6 +125,12 @@ record ExportedCells(CsvFormats formats, boolean hasFormats, RowOptions options)
       }
       String format = formats.get(part).orElse(DataFormat.TEXT.label());
       String value = text.substring(equals + 1);
+      if (!hasFormats && (value.equals("null") || LineWarnings.isBase64(value))) {
+        options
+            .warnings()
+            .accept(
+                "a header that may have been binary or null is sent as text; to keep such headers, export them with --exact");
+      }
       boolean isNull = format.equals(CsvFormats.NULL) && value.equals("null");
       headers.add(
           new Header(text.substring(0, equals), isNull ? null : bytes(part, format, value)));

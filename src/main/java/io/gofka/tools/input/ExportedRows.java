@@ -89,7 +89,9 @@ final class ExportedRows implements CsvInput.RowFormat {
     if (options.keepPartitions() && !seen.containsKey(Part.PARTITION)) {
       throw new BadLineException("--keep-partitions needs a column 'partition'");
     }
-    if (formatsColumn < 0 && wholeColumns.containsKey(Part.VALUE)) {
+    if (formatsColumn < 0
+        && wholeColumns.containsKey(Part.VALUE)
+        && seen.size() < Part.values().length) {
       refuseUnusedColumns(seen);
       options
           .warnings()
@@ -107,7 +109,7 @@ final class ExportedRows implements CsvInput.RowFormat {
           column.part() == Part.TOPIC
               || column.part() == Part.OFFSET
               || (column.part() == Part.PARTITION && !options.keepPartitions());
-      if (unused && columns.size() < Part.values().length) {
+      if (unused) {
         throw new BadLineException(
             "the column '%s' would not be sent; set --table to make every column a field of the value, or name it in --skip-columns"
                 .formatted(column.name()));
@@ -194,7 +196,7 @@ final class ExportedRows implements CsvInput.RowFormat {
     }
     if (fields != null && part == Part.VALUE && options.missingValue().isEmpty()) {
       throw new BadLineException(
-          "no field of the value is set, so the row is a tombstone or a record without these fields; export all columns to tell them apart");
+          "no field of the value is set, so the row is a tombstone or a record without these fields; export it with --exact to tell them apart");
     }
     if (!wholeColumns.containsKey(part)) {
       return row.missing(name(part));

@@ -51,22 +51,23 @@ public final class LineWarnings {
               + " and headers"
               + AS_TEXT);
     }
-    return ofBase64(what, text);
-  }
 
-  static boolean isRecord(String text) {
-    return RECORD.matcher(text).lookingAt();
-  }
-
-  static Optional<String> ofBase64(String what, String text) {
-    if (text.length() % 4 == 0
-        && BASE64.matcher(text).matches()
-        && DataFormat.AUTO.chosenFor(Base64.getDecoder().decode(text)) != DataFormat.TEXT) {
+    if (isBase64(text)) {
       return Optional.of(
           ("the %1$s seems to be base64, and is stored as text: copy records with --json on both"
                   + " sides of the pipe, or say --%1$s-format base64 (or text)")
               .formatted(what));
     }
     return Optional.empty();
+  }
+
+  static boolean isRecord(String text) {
+    return RECORD.matcher(text).lookingAt();
+  }
+
+  static boolean isBase64(String text) {
+    return text.length() % 4 == 0
+        && BASE64.matcher(text).matches()
+        && DataFormat.AUTO.chosenFor(Base64.getDecoder().decode(text)) != DataFormat.TEXT;
   }
 }

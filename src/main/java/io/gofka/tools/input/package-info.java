@@ -26,7 +26,7 @@
  *   <li>A number may have separators for thousands, and a decimal comma in a file with semicolons.
  *       Leading zeros are refused.
  *   <li>If all columns are parts of a record, such as {@code key} and {@code value.status}, the
- *       rows are exported records. Only an export of all columns has {@link
+ *       rows are exported records. Only an export with {@code --exact} has {@link
  *       io.gofka.tools.inspect.CsvFormats}, which binary data and tombstones need.
  * </ul>
  */

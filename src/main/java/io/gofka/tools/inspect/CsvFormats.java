@@ -1,6 +1,7 @@
 package io.gofka.tools.inspect;
 
 import io.gofka.client.Header;
+import io.gofka.client.KafkaRecord;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,8 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The column {@code formats} of exported CSV. It says which cells of a row are not the stored text,
- * as in {@code key=int64 value=null header2=base64}, so that the row can become its record again.
+ * The column {@code formats} of {@code consume --csv --exact}. It says which cells of a row are not
+ * the stored text, as in {@code key=int64 value=null header2=base64}, so that the row can become
+ * its record again.
  *
  * @param entries a {@link DataFormat} or a constant of this class for each part that isn't text.
  *     {@code valueMessage} names a Protobuf message, and {@code valueId=none} marks data without a
@@ -41,22 +43,43 @@ public record CsvFormats(Map<String, String> entries) {
 
   static CsvFormats of(DecodedRecord record, RecordDecoder decoder) {
     var formats = new CsvFormats(new LinkedHashMap<>());
-    if (record.stored().key() != null) {
-      formats.add("key", record.stored().key(), decoder.keyFormat(), record.keySchema());
-    }
+    formats.add("key", record.stored().key(), decoder.keyFormat(), record.keySchema());
     formats.add("value", record.stored().value(), decoder.valueFormat(), record.valueSchema());
-    int number = 1;
-    for (Header header : record.stored().headers()) {
-      String part = "header" + number++;
-      formats.add(part, header.value(), DataFormat.AUTO, Optional.empty());
-      if (header.name().contains("=")) {
-        formats.entries.put(part + "NameLength", Integer.toString(header.name().length()));
-      }
-    }
+    formats.addHeaders(record.stored().headers());
     return formats;
   }
 
+  /** Whether this part of the record has an entry. */
+  static boolean isNeeded(
+      Field.Part part, KafkaRecord<byte[], byte[]> record, RecordDecoder decoder) {
+    var formats = new CsvFormats(new HashMap<>());
+    switch (part) {
+      case KEY -> formats.add("key", record.key(), decoder.keyFormat(), decoder.keySchema(record));
+      case VALUE ->
+          formats.add("value", record.value(), decoder.valueFormat(), decoder.valueSchema(record));
+      case HEADERS -> formats.addHeaders(record.headers());
+      default -> {}
+    }
+    return !formats.entries.isEmpty();
+  }
+
+  private void addHeaders(List<Header> headers) {
+    int number = 1;
+    for (Header header : headers) {
+      String part = "header" + number++;
+      if (header.value() == null || header.value().length > 0) {
+        add(part, header.value(), DataFormat.AUTO, Optional.empty());
+      }
+      if (header.name().contains("=")) {
+        entries.put(part + "NameLength", Integer.toString(header.name().length()));
+      }
+    }
+  }
+
   private void add(String part, byte[] data, DataFormat format, Optional<SchemaText> schema) {
+    if (data == null && part.equals("key")) {
+      return;
+    }
     Optional<String> json = schema.flatMap(SchemaText::json);
     if (json.isPresent()) {
       entries.put(part, ofDecoded(json.get()));

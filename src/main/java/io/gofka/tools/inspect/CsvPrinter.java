@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -16,9 +18,11 @@ import java.util.stream.Stream;
  * would run as a formula gets an apostrophe in front. What would become another number or a date,
  * such as 007, is written as {@code ="007"}.
  *
- * @param columns none for all parts of a record, and their {@link CsvFormats}
+ * @param columns none for all parts of a record
+ * @param withFormats whether each row ends with its {@link CsvFormats}
  */
-public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements RecordPrinter {
+public record CsvPrinter(RecordDecoder decoder, List<Field> columns, boolean withFormats)
+    implements RecordPrinter {
   private static final List<Field> ALL =
       Field.list("topic, partition, offset, time, key, value, headers");
 
@@ -44,7 +48,39 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements 
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^ | $");
 
   public CsvPrinter {
-    columns = List.copyOf(columns);
+    columns = columns.isEmpty() ? ALL : List.copyOf(columns);
+  }
+
+  public CsvPrinter(RecordDecoder decoder, List<Field> columns) {
+    this(decoder, columns, false);
+  }
+
+  /** Writes all that is needed to make the same records again. */
+  public static CsvPrinter exact(RecordDecoder decoder) {
+    return new CsvPrinter(decoder, ALL, true);
+  }
+
+  /**
+   * A sentence about the record, if the cell for its key, value or headers can't be read again
+   * exactly.
+   */
+  public Optional<String> loss(KafkaRecord<byte[], byte[]> record) {
+    if (withFormats) {
+      return Optional.empty();
+    }
+    return columns.stream()
+        .filter(Field::isWhole)
+        .map(Field::part)
+        .filter(part -> CsvFormats.isNeeded(part, record, decoder))
+        .findFirst()
+        .map(
+            part ->
+                "This CSV doesn't say how to restore the %s of %s-%s@%s."
+                    .formatted(
+                        part.name().toLowerCase(Locale.ROOT),
+                        record.topic(),
+                        record.partition(),
+                        record.offset()));
   }
 
   /** The text for which this printer writes a cell. */
@@ -78,8 +114,8 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns) implements 
   }
 
   private Stream<String> row(Function<Field, String> cell, Supplier<String> formats) {
-    return columns.isEmpty()
-        ? Stream.concat(ALL.stream().map(cell), Stream.of(formats.get()))
+    return withFormats
+        ? Stream.concat(columns.stream().map(cell), Stream.of(formats.get()))
         : columns.stream().map(cell);
   }
 

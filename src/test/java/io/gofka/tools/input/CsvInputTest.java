@@ -172,7 +172,7 @@ class CsvInputTest {
     assertEquals(
         List.of(
             "line 2 007 {\"to\":{\"name\":\"=A1\"}}",
-            "line 3: no field of the value is set, so the row is a tombstone or a record without these fields; export all columns to tell them apart"),
+            "line 3: no field of the value is set, so the row is a tombstone or a record without these fields; export it with --exact to tell them apart"),
         read("key,value.to.name,value.note~=\"007\",'=A1,~k,,", CsvOptions.DEFAULT, null));
   }
 
@@ -185,6 +185,14 @@ class CsvInputTest {
         "line 2 k v",
         read(
             "topic,partition,offset,time,key,value,headers~t,0,0,,k,v,", CsvOptions.DEFAULT, null));
+  }
+
+  @Test
+  void cellOfAnExportWithoutFormatsIsRefusedIfItHasTwoMeanings() throws IOException {
+    List<String> rows = read("key,value~k,AAE=~k,", CsvOptions.DEFAULT, null);
+
+    assertSome("line 2: the value could be text, or binary", rows);
+    assertSome("line 3: no value", rows);
   }
 
   @Test

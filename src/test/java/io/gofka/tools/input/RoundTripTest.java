@@ -258,7 +258,7 @@ class RoundTripTest {
     var record = new TypedRecord<>(fetched, Codec.bytes(), Codec.bytes());
     reader.fetch(record).await();
     var out = new ByteArrayOutputStream();
-    var printer = new CsvPrinter(reader, List.of());
+    var printer = CsvPrinter.exact(reader);
     printer.begin(out);
     printer.print(record, out);
     return Records.sent(

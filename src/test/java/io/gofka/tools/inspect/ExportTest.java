@@ -31,9 +31,21 @@ class ExportTest {
     printer.begin(out);
     printer.print(record(null, utf8("Zoë,\n\"a\""), new Header("h", utf8("x"))), out);
     assertEquals(
-        "\uFEFFtopic,partition,offset,time,key,value,headers,formats\r\n"
-            + "orders,3,4711,2026-01-01T09:14:00Z,,\"Zoë,\n\"\"a\"\"\",\"[\"\"h=x\"\"]\",\r\n",
+        "\uFEFFtopic,partition,offset,time,key,value,headers\r\n"
+            + "orders,3,4711,2026-01-01T09:14:00Z,,\"Zoë,\n\"\"a\"\"\",\"[\"\"h=x\"\"]\"\r\n",
         out.toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void csvNamesARecordThatOnlyItsFormatsCouldRestore() {
+    var printer = new CsvPrinter(RecordDecoder.AUTO, List.of());
+    var binary = record(null, new byte[] {1});
+
+    assertEquals(
+        Optional.of("This CSV doesn't say how to restore the value of orders-3@4711."),
+        printer.loss(binary));
+    assertEquals(Optional.empty(), printer.loss(record(null, utf8("007"))));
+    assertEquals(Optional.empty(), CsvPrinter.exact(RecordDecoder.AUTO).loss(binary));
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** The records of a selection as JSON lines or CSV, in the steps of {@link ResultSteps}. */
 final class ExportCall {
@@ -37,7 +38,10 @@ final class ExportCall {
             ResultSteps.TOPIC,
             ResultSteps.QUERY,
             ResultSteps.RANGES,
-            Field.required("format", Field.Type.TEXT, "jsonl or csv.")),
+            Field.required(
+                "format",
+                Field.Type.TEXT,
+                "jsonl, csv, or csv-exact for all parts of each record and their formats.")),
         asked -> export(steps, asked));
   }
 
@@ -47,16 +51,20 @@ final class ExportCall {
         switch (asked.text("format")) {
           case "jsonl" -> new JsonPrinter(selection.decoder());
           case "csv" -> new CsvPrinter(selection.decoder(), selection.columns());
+          case "csv-exact" -> CsvPrinter.exact(selection.decoder());
           default ->
               throw Refused.badRequest(
-                  "format must be jsonl or csv, not " + asked.text("format") + ".");
+                  "format must be jsonl, csv or csv-exact, not " + asked.text("format") + ".");
         };
     Piece piece = new Piece(printer, asked.optionalText("ranges").isEmpty());
     return steps
         .step(asked, selection, piece::add)
         .map(
             answer ->
-                answer
+                piece
+                    .loss
+                    .map(sentence -> answer.put("inexact", sentence))
+                    .orElse(answer)
                     .put("records", piece.records)
                     .put("text", piece.text.toString(StandardCharsets.UTF_8)));
   }
@@ -65,6 +73,7 @@ final class ExportCall {
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
     private final RecordPrinter printer;
     private int records;
+    private Optional<String> loss = Optional.empty();
 
     Piece(RecordPrinter printer, boolean isFirst) {
       this.printer = printer;
@@ -82,6 +91,9 @@ final class ExportCall {
         printer.print(record, text);
       } catch (IOException impossible) {
         throw new IllegalStateException(impossible);
+      }
+      if (loss.isEmpty() && printer instanceof CsvPrinter csv) {
+        loss = csv.loss(record);
       }
       records++;
       return text.size() < STEP_BYTES;

@@ -21,8 +21,9 @@ const joined = ranges => ranges.filter(Boolean).join(',');
 /** Of letters that need a look, all places are kept. */
 function addTo(groups, more) {
   for (const group of more) {
-    let same = groups.find(one => one.topic === group.topic && one.outcome === group.outcome && one.why === group.why);
+    let same = groups.find(one => one.topic === group.topic && one.outcome === group.outcome && (one.why === group.why || one.outcome === 'ready'));
     if (!same) groups.push(same = { ...group, records: 0, places: [] });
+    same.why ||= group.why;
     same.records += group.records;
     same.places = [...same.places, ...group.places].slice(0, group.outcome === 'failed' || group.outcome === 'unknown' ? Infinity : MOST_EXAMPLES);
   }
@@ -45,7 +46,7 @@ function show({ topic, query, ranges }, chosenRepeat) {
 
   const place = one => { const [partition, offset] = one.split('-'); return html`<a href=${linkTo({ topic, partition, offset })} target="_blank">${partition}@${offset}</a> `; };
 
-  const line = group => html`<li>${group.outcome === 'ready' ? html`<label class="check"><input type="checkbox" name=${`to ${group.topic}`} checked> <b>${plural(group.records, 'letter')} to ${group.topic}</b></label>`
+  const line = group => html`<li>${group.outcome === 'ready' ? html`<label class="check"><input type="checkbox" name=${`to ${group.topic}`} checked> <b>${plural(group.records, 'letter')} to ${group.topic}</b></label>${group.why && html`<p>${group.why}</p>`}`
     : html`<p>${state(...words[group.outcome])} <b>${plural(group.records, group.topic ? 'letter' : 'record')}${group.topic && ` to ${group.topic}`}</b> ${group.why}</p>`}
     <p class="quiet small">${group.places.map(place)}${group.records > group.places.length ? `and ${count(group.records - group.places.length)} more` : ''}</p></li>`;
 
@@ -60,7 +61,7 @@ function show({ topic, query, ranges }, chosenRepeat) {
       ...(needsJournal() && { hard: true, bad: `These letters may have gone back before. ${unrecorded} To do without it, repeat all letters.` }),
       failed: problem && `${destinations ? told(values) : 'Nothing was sent.'} ${problem}`,
       text: destinations ? `${told(values)} ${remark}` : reading ? `${plural(sum(planned), 'record')} read so far.`
-        : !only(planned, 'ready').length ? `No dead letter is left to send back. ${remark}`
+        : !only(planned, 'ready').length ? `Nothing will be sent back. ${remark}`
         : `${count(next(values))} of ${plural(sum(planned), 'record')} will be sent back. ${remark}Each letter goes to its old partition, without the headers about the failure, and every group there gets it. ${repeat === 'none' ? 'It also stays here, but isn’t offered again.' : 'A letter that has gone back before arrives twice.'}`,
     }),
     send(values) {

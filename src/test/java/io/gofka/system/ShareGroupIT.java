@@ -71,12 +71,13 @@ class ShareGroupIT {
       acknowledge(member, next(member), record -> REJECT);
       queue.awaitStartOffset(2);
 
-      for (String expected : List.of("Sent 1 letter back.", "No dead letter is left")) {
+      for (String expected : List.of("Sent 1 letter back.", "They were sent back earlier.")) {
         var calls = new CommandLineCalls();
         var line =
             List.of(
                 "records", "send-back", dead, "--yes", "--timeout=120", "-b", FIXTURE.bootstrap());
-        assertEquals(0, calls.run(line), calls.err::toString);
+        assertEquals(1, calls.run(line));
+        assertTrue(calls.err.toString().contains("1 letter can't go back"), calls.err::toString);
         assertTrue(calls.out.toString().contains(expected), calls.out::toString);
       }
       queue.send("end");

@@ -135,8 +135,12 @@ final class SendBack implements Callable<Integer> {
           }
           if (plan.count(Outcome.READY) == 0) {
             printTable(plan);
-            connection.print("No dead letter is left to send back.", plan.json());
-            return 0;
+            connection.print(
+                plan.leftBehind() == 0
+                    ? "No dead letter is left to send back."
+                    : PlanOptions.UNCHANGED,
+                plan.json());
+            return options.isDryRun() ? 0 : exitCode(plan);
           }
           if (!options.confirms(connection, out -> printPlan(plan))) {
             connection.print(PlanOptions.UNCHANGED, plan.json());
@@ -245,11 +249,21 @@ final class SendBack implements Callable<Integer> {
       printResult(done, plan);
     }
     return done.count(Outcome.FAILED) + done.count(Outcome.UNKNOWN) == 0 && !parts.hasNext()
-        ? 0
+        ? exitCode(done)
         : connection.fail(
             new CommandError(
                 "NOT_SENT",
                 "Not all letters have gone back. Remove the cause, and run the command again."));
+  }
+
+  /** A script may delete the letters after a success. */
+  private int exitCode(LetterReport report) {
+    return report.leftBehind() == 0
+        ? 0
+        : connection.fail(
+            new CommandError(
+                "NOT_SENT",
+                letters(report.leftBehind()) + " can't go back, for the reasons listed."));
   }
 
   private int failWithoutJournal(String why) {

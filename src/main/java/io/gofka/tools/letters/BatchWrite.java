@@ -1,5 +1,6 @@
 package io.gofka.tools.letters;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.connection.Call;
@@ -46,11 +47,22 @@ final class BatchWrite {
           ErrorCode.POLICY_VIOLATION,
           ErrorCode.NOT_ENOUGH_REPLICAS);
 
-  /**
-   * @param blamesRecords whether the batch was refused, and the partition may take other records
-   */
-  record Answer(Outcome outcome, String why, boolean blamesRecords) {
-    static final Answer WRITTEN = new Answer(Outcome.SENT, "", false);
+  /** Why a batch isn't confirmed. */
+  enum Cause {
+    NONE,
+    /** The partition may take other records. */
+    RECORDS,
+    /** The topic takes no records from this user. */
+    TOPIC,
+    OUTAGE
+  }
+
+  record Answer(Outcome outcome, String why, Cause cause) {
+    static final Answer WRITTEN = new Answer(Outcome.SENT, "", Cause.NONE);
+
+    boolean blamesRecords() {
+      return cause == Cause.RECORDS;
+    }
   }
 
   private final LetterClient client;
@@ -100,9 +112,16 @@ final class BatchWrite {
   private Answer onFailed(Throwable cause) {
     isOver = true;
     String why = String.valueOf(cause.getMessage());
-    return requestsInDoubt > 0
-        ? new Answer(Outcome.UNKNOWN, why, false)
-        : new Answer(Outcome.FAILED, why, isAmong(OF_RECORDS, Failures.original(cause)));
+    if (requestsInDoubt > 0) {
+      return new Answer(Outcome.UNKNOWN, why, Cause.OUTAGE);
+    }
+    if (isAmong(OF_RECORDS, Failures.original(cause))) {
+      return new Answer(Outcome.FAILED, why, Cause.RECORDS);
+    }
+    return new Answer(
+        Outcome.FAILED,
+        why,
+        cause instanceof GofkaException.Unavailable ? Cause.OUTAGE : Cause.TOPIC);
   }
 
   private Future<Void> send(TopicLayout topic) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Sends the dead letters of one topic back, a part at a time. The letters stay in their topic. Any
@@ -69,11 +70,11 @@ public final class DeadLetters {
         triage ->
             triage
                 .consult(new Journal(client, triage.topic()))
-                .map(inDoubt -> triage.report(Optional.empty()))
+                .map(consulted -> triage.report(Optional.empty()))
                 .recover(
                     cause ->
-                        cause instanceof JournalRefused refusal
-                            ? Future.succeededFuture(triage.report(Optional.of(refusal)))
+                        repeat == Repeat.ALL || cause instanceof JournalRefused
+                            ? Future.succeededFuture(triage.report(Optional.of(cause)))
                             : Future.failedFuture(cause)));
   }
 
@@ -85,6 +86,19 @@ public final class DeadLetters {
    */
   public Uni<LetterReport> send(
       List<KafkaRecord<byte[], byte[]>> letters, Map<String, String> excluded) {
+    return sendPart(letters, excluded, cause -> false);
+  }
+
+  /** As {@link #send}, but uses the journal only as far as the user may. */
+  public Uni<LetterReport> sendEvenUnrecorded(
+      List<KafkaRecord<byte[], byte[]>> letters, Map<String, String> excluded) {
+    return sendPart(letters, excluded, JournalRefused.class::isInstance);
+  }
+
+  private Uni<LetterReport> sendPart(
+      List<KafkaRecord<byte[], byte[]>> letters,
+      Map<String, String> excluded,
+      Predicate<Throwable> isTolerated) {
     Map<Letter, KafkaRecord<byte[], byte[]>> records = new HashMap<>();
     letters.forEach(record -> records.put(Letter.of(record), record));
     return with(
@@ -95,9 +109,9 @@ public final class DeadLetters {
                 .map(sent -> triage.report(Optional.empty()))
                 .recover(
                     cause ->
-                        repeat == Repeat.ALL && cause instanceof JournalRefused refusal
+                        repeat == Repeat.ALL || isTolerated.test(cause)
                             ? sendReady(triage, Optional.empty(), records)
-                                .map(sent -> triage.report(Optional.of(refusal)))
+                                .map(sent -> triage.report(Optional.of(cause)))
                             : Future.failedFuture(cause)));
   }
 

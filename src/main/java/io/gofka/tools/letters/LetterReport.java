@@ -80,15 +80,12 @@ public final class LetterReport {
     hasOutage = true;
   }
 
-  /**
-   * Whether letters have failed for another cause than their content, so that later letters should
-   * wait.
-   */
+  /** Whether letters have failed for a temporary cause, so that later letters should wait. */
   public boolean hasOutage() {
     return hasOutage;
   }
 
-  void onJournalRefused(String why) {
+  void onUnrecorded(String why) {
     unrecorded = Optional.of(why);
   }
 
@@ -104,6 +101,17 @@ public final class LetterReport {
   public long count(Outcome outcome) {
     return groups.values().stream()
         .filter(group -> group.result().outcome() == outcome)
+        .mapToLong(Group::records)
+        .sum();
+  }
+
+  /** The number of chosen letters that are skipped, and aren't known to have gone back. */
+  public long leftBehind() {
+    return groups.values().stream()
+        .filter(
+            group ->
+                group.result().outcome() == Outcome.SKIPPED
+                    && !Triage.HARMLESS.contains(group.result().why()))
         .mapToLong(Group::records)
         .sum();
   }

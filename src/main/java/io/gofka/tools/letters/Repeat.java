@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 /** Which dead letters are sent although that can make duplicates. */
 public enum Repeat {
   NONE,
-  /** The letters of an interrupted run, which may have arrived. */
+  /**
+   * The letters of a run that was interrupted so long ago that the leader may have forgotten it.
+   */
   UNKNOWN,
   /** Also the letters that have arrived. Needs no access to the journal. */
   ALL;

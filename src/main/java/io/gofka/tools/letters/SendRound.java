@@ -8,6 +8,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.letters.BatchWrite.Answer;
+import io.gofka.tools.letters.BatchWrite.Cause;
 import io.gofka.tools.letters.LetterReport.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,7 +52,6 @@ final class SendRound {
 
   private final List<LetterBatch> written = new ArrayList<>();
   private final List<LetterBatch> refused = new ArrayList<>();
-  private Map<Letter, LetterBatch> inDoubt = Map.of();
 
   /**
    * @param maxBatchLetters above 1, letters stay ready if another letter may be the cause of their
@@ -84,8 +84,8 @@ final class SendRound {
   private Future<Void> claim() {
     return journal
         .map(triage::consult)
-        .orElse(Future.succeededFuture(Map.of()))
-        .compose(this::formBatches)
+        .orElse(Future.succeededFuture())
+        .compose(consulted -> formBatches())
         .compose(
             formed ->
                 journal.isEmpty() || batches.isEmpty()
@@ -107,13 +107,13 @@ final class SendRound {
 
   // ---- forming batches
 
-  private Future<Void> formBatches(Map<Letter, LetterBatch> claimedEarlier) {
-    inDoubt = claimedEarlier;
+  private Future<Void> formBatches() {
     batches.clear();
     Map<TopicPartition, List<Letter>> free = new TreeMap<>();
     for (Letter letter : triage.ready()) {
-      if (inDoubt.containsKey(letter)) {
-        batches.computeIfAbsent(inDoubt.get(letter), first -> new ArrayList<>()).add(letter);
+      Optional<LetterBatch> earlier = triage.earlierBatchOf(letter);
+      if (earlier.isPresent()) {
+        batches.computeIfAbsent(earlier.get(), first -> new ArrayList<>()).add(letter);
       } else {
         free.computeIfAbsent(
                 new TopicPartition(letter.topic(), partitionOf(letter)), first -> new ArrayList<>())
@@ -216,7 +216,7 @@ final class SendRound {
             letters -> new BatchWrite(client, batch, letters).run(),
             cause ->
                 Future.succeededFuture(
-                    new Answer(Outcome.FAILED, String.valueOf(cause.getMessage()), false)))
+                    new Answer(Outcome.FAILED, String.valueOf(cause.getMessage()), Cause.OUTAGE)))
         .onComplete(
             answer -> {
               onAnswer(batch, answer);
@@ -228,9 +228,7 @@ final class SendRound {
               } else {
                 queue.forEach(
                     later ->
-                        onAnswer(
-                            later,
-                            new Answer(Outcome.FAILED, answer.why(), answer.blamesRecords())));
+                        onAnswer(later, new Answer(Outcome.FAILED, answer.why(), answer.cause())));
                 end.complete();
               }
             },
@@ -260,11 +258,13 @@ final class SendRound {
     } else if (answer.outcome() == Outcome.FAILED) {
       refused.add(batch);
     }
-    if (answer.outcome() != Outcome.SENT && !answer.blamesRecords()) {
+    if (answer.cause() == Cause.OUTAGE) {
       triage.onOutage();
     }
     for (Letter letter : batches.get(batch)) {
-      if (answer.outcome() != Outcome.SENT && inDoubt.containsKey(letter)) {
+      if (answer.outcome() == Outcome.SENT) {
+        triage.onSent(letter);
+      } else if (triage.earlierBatchOf(letter).isPresent()) {
         triage.set(letter, Outcome.UNKNOWN, "Another run may have sent them. Now " + answer.why());
       } else if (!answer.blamesRecords() || maxBatchLetters == 1) {
         triage.set(letter, answer.outcome(), answer.why());

@@ -13,14 +13,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds out which letters are to be sent, and holds each letter's result. Confined to the client's
  * event loop.
  */
 final class Triage {
+  private static final String NO_ORIGIN = "No header names the topic that they came from.";
+  private static final String IN_ORIGIN = "They are in the topic that they name.";
+  private static final String SENT_EARLIER = "They were sent back earlier.";
+
+  /** The reasons for skipping a record that leave nothing to do. */
+  static final Set<String> HARMLESS =
+      Set.of(NO_ORIGIN, IN_ORIGIN, SENT_EARLIER, DeadLetters.NOT_CHOSEN);
+
   private static final String INCOMPLETE =
       "They lack the content of their records, which was too large, was deleted, or wasn't copied by the share group. Their headers tell the records' offsets.";
 
@@ -30,6 +40,7 @@ final class Triage {
   private final SortedMap<Letter, Result> results = new TreeMap<>(Letter.IN_LOG_ORDER);
   private final Map<String, TopicLayout> destinations = new HashMap<>();
   private final LetterReport report = new LetterReport();
+  private Map<Letter, LetterBatch> inDoubt = Map.of();
 
   Triage(LetterClient client, TopicLayout topic, Repeat repeat) {
     this.client = client;
@@ -72,9 +83,9 @@ final class Triage {
 
   private Future<Optional<String>> problemOf(String name, Map<String, String> excluded) {
     if (name.isEmpty()) {
-      return problem("No header names the topic that they came from.");
+      return problem(NO_ORIGIN);
     } else if (name.equals(topic.name())) {
-      return problem("They are in the topic that they name.");
+      return problem(IN_ORIGIN);
     } else if (excluded.containsKey(name)) {
       return problem(excluded.get(name));
     } else if (StateTopics.contents(name).isPresent() || name.startsWith(Journal.PREFIX)) {
@@ -100,50 +111,65 @@ final class Triage {
     return Future.succeededFuture(Optional.of(why));
   }
 
-  /**
-   * Takes out what must not be sent again. Returns the ready letters that must keep their batch.
-   */
-  Future<Map<Letter, LetterBatch>> consult(Journal journal) {
-    if (ready().isEmpty()) {
-      return Future.succeededFuture(Map.of());
+  /** Takes out the letters that must not be sent again. */
+  Future<Void> consult(Journal journal) {
+    return ready().isEmpty()
+        ? Future.succeededFuture()
+        : journal
+            .read(ready())
+            .compose(
+                history -> repeat == Repeat.ALL ? Future.succeededFuture() : onHistory(history));
+  }
+
+  private Future<Void> onHistory(LetterHistory history) {
+    ready().stream()
+        .filter(history::isSent)
+        .forEach(letter -> set(letter, Outcome.SKIPPED, SENT_EARLIER));
+    inDoubt = history.inDoubt();
+    if (inDoubt.isEmpty()) {
+      return Future.succeededFuture();
     }
-    return journal
-        .read(ready())
-        .compose(
-            history -> {
-              if (repeat != Repeat.ALL) {
-                ready().stream()
-                    .filter(history::isSent)
-                    .forEach(
-                        letter -> set(letter, Outcome.SKIPPED, "They were sent back earlier."));
-              }
-              Map<Letter, LetterBatch> inDoubt =
-                  repeat == Repeat.NONE ? history.inDoubt() : Map.of();
-              if (inDoubt.isEmpty()) {
-                return Future.succeededFuture(inDoubt);
-              }
-              // That broker has just answered, while the leader of the destination may be away.
-              int brokerId = topic.partitions().get(ready().get(0).partition()).leaderId();
-              return client.producerExpirationMs(brokerId).map(ms -> youngerThan(ms / 2, inDoubt));
+    // That broker has just answered, while the leader of the destination may be away.
+    int brokerId = topic.partitions().get(ready().get(0).partition()).leaderId();
+    return client
+        .producerExpirationMs(brokerId)
+        .map(
+            expirationMs -> {
+              keepBatchesAfter(Clock.SYSTEM.timestampMs() - expirationMs / 2);
+              return null;
             });
   }
 
-  private Map<Letter, LetterBatch> youngerThan(long ageMs, Map<Letter, LetterBatch> inDoubt) {
-    Map<Letter, LetterBatch> young = new HashMap<>();
-    long earliestMs = Clock.SYSTEM.timestampMs() - ageMs;
-    inDoubt.forEach(
-        (letter, batch) -> {
-          if (batch.timestampMs() > earliestMs) {
-            young.put(letter, batch);
-          } else {
-            set(
-                letter,
-                Outcome.SKIPPED,
+  private void keepBatchesAfter(long timestampMs) {
+    Map<LetterBatch, List<Letter>> batches =
+        inDoubt.keySet().stream().collect(Collectors.groupingBy(inDoubt::get));
+    inDoubt.values().removeIf(batch -> batch.timestampMs() <= timestampMs);
+    batches.forEach(
+        (batch, letters) -> {
+          if (batch.timestampMs() > timestampMs) {
+            String note =
+                batch.size() > letters.size()
+                    ? "This completes an interrupted batch: all its %s letters go back, chosen or not."
+                        .formatted(batch.size())
+                    : "";
+            letters.forEach(letter -> set(letter, Outcome.READY, note));
+          } else if (repeat == Repeat.NONE) {
+            String why =
                 "Their outcome is unknown: a run was interrupted at %s. If they are missing in their topic, repeat the unknown letters."
-                    .formatted(Instant.ofEpochSecond(batch.timestampMs() / 1000)));
+                    .formatted(Instant.ofEpochSecond(batch.timestampMs() / 1000));
+            letters.forEach(letter -> set(letter, Outcome.SKIPPED, why));
           }
         });
-    return young;
+  }
+
+  /** The batch that a ready letter must keep, because another sender has claimed it. */
+  Optional<LetterBatch> earlierBatchOf(Letter letter) {
+    return Optional.ofNullable(inDoubt.get(letter));
+  }
+
+  /** Keeps the note of the preview. */
+  void onSent(Letter letter) {
+    set(letter, Outcome.SENT, results.get(letter).why());
   }
 
   /** In the order of the log. */
@@ -163,9 +189,9 @@ final class Triage {
   }
 
   /** Call it once, at the end. */
-  LetterReport report(Optional<JournalRefused> refusal) {
+  LetterReport report(Optional<Throwable> journalFailure) {
     results.forEach(report::add);
-    refusal.ifPresent(why -> report.onJournalRefused(why.getMessage()));
+    journalFailure.ifPresent(why -> report.onUnrecorded(String.valueOf(why.getMessage())));
     return report;
   }
 }

@@ -140,7 +140,7 @@ class TopicPagesIT {
     BROWSER.see("2 letters sent back.");
     BROWSER.reload();
     BROWSER.see("They were sent back earlier.");
-    BROWSER.see("No dead letter is left to send back.");
+    BROWSER.see("Nothing will be sent back.");
     BROWSER.run(
         "const repeat = document.querySelector('[name=repeat]'); repeat.value = 'all'; repeat.dispatchEvent(new Event('change'))");
     BROWSER.see("Send 2 letters back");

@@ -2,6 +2,7 @@ package io.gofka.tools.letters;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewTopic;
@@ -125,7 +126,7 @@ class DeadLettersTest {
   void senderThatDiedAfterItsWriteMakesNoDuplicate() {
     var letters = write("a", "b", "c");
     claim(letters.subList(0, 2), Duration.ZERO).run();
-    assertEquals("3 sent", send(letters, Repeat.NONE));
+    assertEquals("3 sent", send(letters, Repeat.UNKNOWN));
     assertEquals(List.of("a", "b", "c"), valuesIn(jobs));
   }
 
@@ -133,7 +134,10 @@ class DeadLettersTest {
   void batchOfAFrozenSenderIsSentWholeAndOnce() {
     var letters = write("a", "b", "c");
     Runnable wakeUp = claim(List.of(letters.get(0), letters.get(2)), Duration.ZERO);
-    assertEquals("1 sent", send(letters.subList(2, 3), Repeat.NONE));
+    var result = Hang.await(sending(letters.subList(2, 3), Repeat.NONE)).groups().get(0).result();
+    assertEquals(
+        "This completes an interrupted batch: all its 2 letters go back, chosen or not.",
+        result.why());
     assertEquals(List.of("a", "c"), valuesIn(jobs));
     wakeUp.run();
     assertEquals("2 skipped, 1 sent", send(letters, Repeat.NONE));
@@ -175,6 +179,22 @@ class DeadLettersTest {
     assertEquals("2 unknown", send(letters, Repeat.NONE));
     assertEquals("2 unknown", send(letters, Repeat.NONE));
     assertEquals(List.of(), valuesIn(jobs));
+  }
+
+  @Test
+  void commandSendsOnlyTheChosenLetters() {
+    write("a", "b", "c", "d", "e");
+    for (String options :
+        List.of(
+            "--dry-run",
+            "--yes --destination " + dead,
+            "--yes --json --from 1 --to 4 --partition 0 --filter offset!=2")) {
+      var calls = new CommandLineCalls();
+      String line =
+          "records send-back %s %s --timeout 120 -b %s".formatted(dead, options, NODE.address());
+      assertEquals(0, calls.run(List.of(line.split(" ", -1))), calls.err::toString);
+    }
+    assertEquals(List.of("b", "d"), valuesIn(jobs));
   }
 
   @Test

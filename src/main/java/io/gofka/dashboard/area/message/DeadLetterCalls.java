@@ -50,7 +50,7 @@ final class DeadLetterCalls {
       Field.optional(
           "repeat",
           Field.Type.TEXT,
-          "Which letters are sent although they may have gone back before: none, unknown or all. Default: none, but all for a caller who may not use the topic __sent_back.TOPIC.");
+          "Which letters are sent although they may have gone back before: none, unknown or all. Default: none, as far as the caller may use the topic __sent_back.TOPIC.");
 
   private final Function<Caller, Future<Gofka>> client;
   private final ResultSteps steps;
@@ -189,19 +189,17 @@ final class DeadLetterCalls {
       Arguments asked, Optional<Repeat> repeat, List<KafkaRecord<byte[], byte[]>> records) {
     Map<String, String> excluded =
         excluded(asked, records.stream().map(Letter::of), asked.list("destinations")::contains);
-    Function<DeadLetters, Uni<LetterReport>> send = letters -> letters.send(records, excluded);
-    return ask(asked, repeat.orElse(Repeat.NONE), send)
+    if (repeat.isEmpty()) {
+      return ask(asked, Repeat.NONE, letters -> letters.sendEvenUnrecorded(records, excluded));
+    }
+    return ask(asked, repeat.get(), letters -> letters.send(records, excluded))
         .recover(
-            cause -> {
-              if (!(cause instanceof JournalRefused)) {
-                return Future.failedFuture(cause);
-              }
-              return repeat.isEmpty()
-                  ? ask(asked, Repeat.ALL, send)
-                  : Future.failedFuture(
-                      new Refused(
-                          Refused.Kind.FORBIDDEN,
-                          cause.getMessage() + " To do without it, repeat all letters."));
-            });
+            cause ->
+                Future.failedFuture(
+                    cause instanceof JournalRefused
+                        ? new Refused(
+                            Refused.Kind.FORBIDDEN,
+                            cause.getMessage() + " To do without it, repeat all letters.")
+                        : cause));
   }
 }

@@ -82,14 +82,17 @@ class WholeResultTest {
     assertEquals(199, export("orders", "").getInteger("records"));
     assertEquals(0, export("salaries", "").getInteger("records"));
 
-    for (String operation : List.of("create", "read", "write")) {
-      node.allow("ann", operation, "topic", "__sent_back.dead");
-    }
-    assertEquals(List.of("2 orders sent"), groups(node.done("ann", "POST", path, once)));
+    assertEquals(List.of("2 orders sent"), groups(node.done("admin", "POST", path, once)));
+    String earlier = "2 orders skipped They were sent back earlier.";
+    node.allow("ann", "read", "topic", "__sent_back.dead");
     assertEquals(
-        List.of("2 orders skipped They were sent back earlier."),
-        groups(node.done("ann", "POST", path, once)));
-    assertEquals(201, export("orders", "").getInteger("records"));
+        List.of("1 orders sent", earlier),
+        groups(node.done("ann", "POST", path, "{'destinations':['orders'],'ranges':'0:248-251'}")));
+    node.allow("ann", "write", "topic", "__sent_back.dead");
+    assertEquals(
+        List.of("1 orders sent"),
+        groups(node.done("ann", "POST", path, once.replace("249-251", "247-248"))));
+    assertEquals(203, export("orders", "").getInteger("records"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gofka.streams.oracle;
 import static io.gofka.streams.simulation.Deployment.START_MS;
 
 import io.gofka.streams.simulation.Deployment.Outage;
+import io.gofka.support.Amount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,10 @@ record Chain(
   /** Enough for a writer to publish a time, and for a reader to use it. */
   static final long SLOW_COMMIT_MS = 5_000;
 
-  /** A reader waits this long for a writer that is down. */
-  static final long MAX_WAIT_MS = Duration.ofHours(1).toMillis();
+  /** A reader waits this long for a writer that is down. A run costs by its simulated time. */
+  static final long MAX_WAIT_MS = Duration.ofMinutes(Amount.of(16, 16, 60)).toMillis();
+
+  static final long LONGEST_OUTAGE_MS = MAX_WAIT_MS - Duration.ofMinutes(2).toMillis();
 
   /**
    * @param changesKeys the writers call {@code to(topic, key)}

@@ -64,7 +64,7 @@ final class ChainExamples {
             Set.of()));
   }
 
-  /** Two writers copy live records into one topic. The second is down for 58 minutes. */
+  /** Two writers copy live records into one topic. The second is down for nearly the whole wait. */
   static Scenario oneOfTwoWritersIsDown() {
     return scenario(
         List.of(
@@ -85,8 +85,8 @@ final class ChainExamples {
         Map.of("s0", 2, "s1", 1, "s2", 3),
         Chain.PLAIN.withOutages(
             Map.of(
-                1, List.of(crash(45_000, 58 * MINUTE_MS)),
-                2, List.of(crash(20 * MINUTE_MS, 5_000)))));
+                1, List.of(crash(45_000, Chain.LONGEST_OUTAGE_MS)),
+                2, List.of(crash(Chain.MAX_WAIT_MS / 3, 5_000)))));
   }
 
   static Outage crash(long afterMs, long lengthMs) {

@@ -167,7 +167,7 @@ final class Chains {
     long fromMs =
         random.nextLong(
             START_MS + 500, pick(START_MS + 10_000, inputEndMs + 160_000, inputEndMs + 5_000));
-    long lengthMs = pick(4L, 10L, 58L) * MINUTE_MS;
+    long lengthMs = pick(4 * MINUTE_MS, 10 * MINUTE_MS, Chain.LONGEST_OUTAGE_MS);
     add(writer, fromMs, fromMs + lengthMs);
     if (oneIn(2)) {
       long restartMs = fromMs + random.nextLong(lengthMs);

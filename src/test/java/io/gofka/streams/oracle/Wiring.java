@@ -49,6 +49,7 @@ final class Wiring {
 
   void describe(int application) {
     scenario.timing().idleAfter().ifPresent(app::idleAfter);
+    app.waitForWriters(Duration.ofMillis(Chain.MAX_WAIT_MS));
     for (Step step : scenario.steps()) {
       if (step.application() == application) {
         add(step);

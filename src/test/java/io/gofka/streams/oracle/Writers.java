@@ -89,7 +89,7 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
     return isReaderDown ? Long.MAX_VALUE : firstMs + SPREAD_MS;
   }
 
-  /** A reader stops waiting for a writer of which it has heard nothing for an hour. */
+  /** A reader stops waiting for a writer of which it has heard nothing for the whole wait. */
   private boolean isGivenUp(int writer, List<Write> own) {
     long beginMs = scenario.writersOf(link).size() == 1 ? firstSeenMs(own) : startMs();
     Map<Integer, Long> lastSeenMs = new HashMap<>();

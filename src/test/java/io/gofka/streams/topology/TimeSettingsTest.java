@@ -53,4 +53,9 @@ class TimeSettingsTest {
   void ignoredWriterNeedsTheNameOfAnApplication() {
     assertThrows(IllegalArgumentException.class, () -> app.ignoreWriter("two words"));
   }
+
+  @Test
+  void writerIsAwaitedForAnHourByDefault() {
+    assertEquals(3_600_000, TimeSettings.DEFAULT.writerWaitMs());
+  }
 }

@@ -36,6 +36,10 @@ final class DelayedStream<K, V> extends DelayedLane {
   private final PlainValues<V> plainValues;
   private final PlainValues<V> withoutBeans;
   private final boolean canHoldInput;
+
+  /** Stamps need no {@link StampRelay}, which an instance of release 0.3.0 lacks. */
+  private final boolean isDirect;
+
   private final Optional<StreamCodecs.Input<V>> inputTopic;
   private Datum<?> chosenKey;
 
@@ -58,6 +62,7 @@ final class DelayedStream<K, V> extends DelayedLane {
     this.plainValues = way.plainValues();
     this.withoutBeans = plainValues.withoutBeans();
     this.canHoldInput = task.layout().topology().joins().canHoldInput(way);
+    this.isDirect = task.layout().topology().joins().awaitsOnlyDirectResults(way);
   }
 
   @Override
@@ -132,9 +137,7 @@ final class DelayedStream<K, V> extends DelayedLane {
 
   /** The test driver holds no record, and stops where an instance would hold it in vain. */
   private boolean wouldPassInAnInstance() {
-    return task.step instanceof Input<?, ?>.Head
-        ? task.layout().topology().joins().awaitsOnlyDirectResults(way)
-        : canHoldInput;
+    return canHoldInput || (isDirect && task.step instanceof Input<?, ?>.Head);
   }
 
   /**
@@ -142,7 +145,7 @@ final class DelayedStream<K, V> extends DelayedLane {
    * timestamp would wait for input that lies behind the held record.
    */
   boolean willReach(Place held) {
-    return canHoldInput && (next == null || next.orderMs() <= held.orderMs());
+    return canHoldInput && isDirect && (next == null || next.orderMs() <= held.orderMs());
   }
 
   /** The results of that step need no more waiting. */
@@ -214,6 +217,7 @@ final class DelayedStream<K, V> extends DelayedLane {
   private boolean holdsBeans(Element<K, V> record) {
     return !task.allReadBeans
         && canHoldInput
+        && isDirect
         && !hasBacklog()
         && task.step.equals(task.chosen)
         && record.timestampMs() <= task.chosenPlace.orderMs();

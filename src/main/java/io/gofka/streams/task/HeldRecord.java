@@ -16,8 +16,8 @@ import java.util.List;
  * stay nowhere, since no batch ends while a call is open. So the task is opened again, and then
  * holds each record before its call.
  *
- * <p>The task doesn't catch up meanwhile, so its {@link Stamper}s tell how far it is. That ends the
- * wait if one repartition topic lies before the table. Otherwise the instance stops.
+ * <p>The task doesn't catch up meanwhile, so its {@link Stamper}s tell how far it is. A {@link
+ * StampRelay} passes that on to each further repartition topic before the table.
  *
  * <p>As a step, it ends the wait.
  */

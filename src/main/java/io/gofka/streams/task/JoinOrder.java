@@ -39,6 +39,7 @@ final class JoinOrder {
   private final Map<TopicPartition, List<DelayedLane>> delayed = new HashMap<>();
 
   private final List<Lane> candidates = new ArrayList<>();
+  private final List<StampRelay> relays = new ArrayList<>(0);
   private final boolean isUsed;
 
   /** The stages that answer in pages, by their topics of requests. */
@@ -154,6 +155,7 @@ final class JoinOrder {
         .filter(plan::mergesSenders)
         .isPresent()) {
       stage.stamper = new Stamper(task, stage.node, inTask(plan.lanesBefore(stage.node)));
+      Optional.ofNullable(stage.stamper.relay).ifPresent(relays::add);
     }
   }
 
@@ -219,6 +221,7 @@ final class JoinOrder {
         return reading;
       }
     }
+    relays.forEach(Lane::look);
     return overtake();
   }
 
@@ -244,7 +247,7 @@ final class JoinOrder {
 
   /** See {@link Stamper#isDue}. */
   boolean isStampDue(long nowMs) {
-    return !task.held.isEmpty()
+    return (!task.held.isEmpty() || !relays.isEmpty())
         && stages.values().stream()
             .anyMatch(stage -> stage.stamper != null && stage.stamper.isDue(nowMs));
   }

@@ -31,6 +31,8 @@ final class MergingLane extends InputLane {
 
   private record Held(Place place, StoredRecord record) {}
 
+  final List<StampRelay> relays = new ArrayList<>(0);
+
   private final BatchedState state;
   private final Stage stage;
   private final long openedAtOffset;
@@ -120,6 +122,9 @@ final class MergingLane extends InputLane {
     if (stamp != null) {
       SenderQueue queue = queueOf(stamp.sender());
       queue.lastMs = stamp.orderMs();
+      if (isMark) {
+        relays.forEach(relay -> relay.onStamp(this, stamp, task.now()));
+      }
       if (!isMark && queue.first == null && (next == null || stamp.orderMs() < next.orderMs())) {
         next = Place.of(stamp.orderMs(), firstSeen());
         nextQueue = null;
@@ -187,7 +192,9 @@ final class MergingLane extends InputLane {
     for (int sender = 0; sender < senders.count(); sender++) {
       // A sender that holds a record, too, writes stamps although its offsets stand still.
       if (mayGetEarlierFrom(sender, waiting)
-          && (!task.held.isEmpty() || senders.mayHaveWritten(sender, input.position()))) {
+          && (!task.held.isEmpty()
+              || !relays.isEmpty()
+              || senders.mayHaveWritten(sender, input.position()))) {
         return new Hold(input.firstUnread());
       }
     }

@@ -24,11 +24,15 @@ final class Stamper {
   private long tellAtMs = Long.MIN_VALUE;
   private HeldRecord toldOf;
 
+  /** {@code null} where no stamps have to be passed on. */
+  final StampRelay relay;
+
   Stamper(TaskContext task, Node writer, List<Lane> lanes) {
     this.task = task;
     this.writer = writer;
     this.topic = writer.writesTo().orElseThrow();
     this.lanes = lanes;
+    this.relay = task.layout().topology().joins().relaysStamps() ? new StampRelay(lanes) : null;
   }
 
   byte[] stamp(Envelope.Data data, int partition) {
@@ -38,15 +42,20 @@ final class Stamper {
   }
 
   /**
-   * Whether all partitions must be told, because the task holds a record and so doesn't catch up.
-   * That is repeated for the readers that have been opened again.
+   * Whether all partitions must be told, because the task or a sender holds a record and so doesn't
+   * catch up. That is repeated for the readers that have been opened again.
    */
   boolean isDue(long nowMs) {
-    return !task.held.isEmpty() && (toldOf != lastHeld() || nowMs >= tellAtMs);
+    return relayedMs() != Times.NONE
+        || (!task.held.isEmpty() && (toldOf != lastHeld() || nowMs >= tellAtMs));
+  }
+
+  private long relayedMs() {
+    return relay == null ? Times.NONE : relay.reachedMs;
   }
 
   private HeldRecord lastHeld() {
-    return task.held.get(task.held.size() - 1);
+    return task.held.isEmpty() ? null : task.held.get(task.held.size() - 1);
   }
 
   private long reachedMs() {
@@ -54,12 +63,16 @@ final class Stamper {
         .filter(held -> held.replacesStamp() && !Collections.disjoint(held.sources, lanes))
         .mapToLong(held -> held.place.orderMs())
         .min()
-        .orElseGet(() -> lanes.stream().mapToLong(lane -> lane.reachedMs).max().orElse(Times.NONE));
+        .orElseGet(
+            () -> lanes.stream().mapToLong(lane -> lane.reachedMs).reduce(relayedMs(), Math::max));
   }
 
   void beforeSeal() {
     long reachedMs = reachedMs();
     boolean isDue = isDue(task.now().nowMs());
+    if (relay != null) {
+      relay.reachedMs = Times.NONE;
+    }
     if (isDue) {
       toldOf = lastHeld();
       written.clear();

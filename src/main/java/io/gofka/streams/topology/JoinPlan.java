@@ -590,10 +590,14 @@ public final class JoinPlan {
    * held input could stop them.
    */
   public boolean canHoldInput(Delayed way) {
-    return awaitsOnlyDirectResults(way)
-        && delayed.stream()
-            .filter(Delayed::isPlain)
-            .allMatch(other -> origins(other).equals(origins(way)));
+    return delayed.stream()
+        .filter(Delayed::isPlain)
+        .allMatch(other -> origins(other).equals(origins(way)));
+  }
+
+  /** Whether input may be held back until its results have passed several repartition topics. */
+  public boolean relaysStamps() {
+    return delayed.stream().anyMatch(way -> way.isPlain() && !awaitsOnlyDirectResults(way));
   }
 
   /** The reader of a repartition topic in whose state the delayed changes for a node wait. */

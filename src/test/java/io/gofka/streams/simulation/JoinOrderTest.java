@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @InCi
 @ExtendWith(QuietLogs.class)
 class JoinOrderTest {
-  private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(33);
+  private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(34);
   private static final Codec<String> TEXT = Codec.string();
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> PRICES = Topic.ofStrings("prices");
@@ -431,34 +431,14 @@ class JoinOrderTest {
         });
   }
 
-  private static void twoTopicsBeforeOwnCount(Streams app, boolean hasCodec) {
-    KeyedStream<String, Object> orders = app.stream(ORDERS).map(JoinOrderTest::mostlyPlain);
-    Codec<Object> asText = Codecs.of(TEXT::decode, order -> TEXT.encode(order.toString()));
-    withOwnCount(hasCodec ? orders.withCodec(asText) : orders, by -> by.repartition("again"))
-        .to(OUT);
-  }
-
   @Test
-  void valueThatCannotWaitStopsTheInstanceAndACodecGivesExactResults() {
-    var trial = new Trial(1, app -> twoTopicsBeforeOwnCount(app, false));
-    List<String> expected = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      // Each of five keys names the next key in turn.
-      String order = (i + 1) % 5 + "o" + i;
-      trial.send(ORDERS, "" + i % 5, order, YESTERDAY_MS + 1_000L * i);
-      expected.add(both(order, i == 0 ? null : (i + 4) / 5));
-    }
-    List<Throwable> stops = new ArrayList<>();
-    trial.instances.all().forEach(machine -> machine.onStop = stops::add);
-    trial.start();
-    trial.pass(200 * SECONDS);
-    assertEquals(2, stops.size());
-    assertTrue(stops.get(0).getMessage().contains("Add .withCodec(…)"), stops::toString);
-
-    trial.instances.all().forEach(machine -> machine.onStop = null);
-    trial.app = Streams.named(Shop.NAME);
-    twoTopicsBeforeOwnCount(trial.app, true);
-    trial.expectAmongFaults(expected);
+  void valuesWithoutACodecSeeAllEarlierRecordsBehindThreeTopics() {
+    history(
+        app ->
+            withOwnCount(
+                app.stream(ORDERS).map(JoinOrderTest::mostlyPlain),
+                by -> by.repartition("second").repartition("third")),
+        (order, last) -> order.earlierOrdersThatNameItsKey());
   }
 
   private static KeyedStream<String, String> mergedWithTwoCopies(Streams app, boolean isFixed) {

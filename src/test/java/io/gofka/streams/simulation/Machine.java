@@ -11,7 +11,6 @@ import io.gofka.streams.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A place where one instance runs at a time, with its options and its folder. */
@@ -54,9 +53,6 @@ final class Machine {
 
   /** Two processes have had its instance id at once, so either may be fenced. */
   private boolean hadTwins;
-
-  /** Gets the failure with which an instance stops, in place of a violation. May be null. */
-  Consumer<Throwable> onStop;
 
   Machine(String name, Setup setup, SimulatedCluster cluster, SimulatedProcess.Effects effects) {
     this.name = name;
@@ -118,11 +114,7 @@ final class Machine {
     }
     ended.process.trace("has ended: " + cause);
     ended.process.kill();
-    if (cause != null && onStop != null) {
-      onStop.accept(cause);
-    } else if (cause == null
-        ? !ended.isClosing
-        : !(hadTwins && cause instanceof GofkaException.Fenced)) {
+    if (cause == null ? !ended.isClosing : !(hadTwins && cause instanceof GofkaException.Fenced)) {
       throw new Violation("no fault stops an instance", ended.process + ": " + cause, cause);
     }
     if (!access.isClosed()) {

@@ -409,11 +409,17 @@ class DelayedStreamTest {
 
   @Test
   void resultOfACallThatIsNotPlainStopsTheTaskIfItsInputCannotWait() {
-    var owner = new OwnedTask(counting(DelayedStreamTest::calling, 2));
-    owner.fetch("app.again.repartition");
+    OwnedTask owner = started(withTwoInputsToHold());
     owner.fetch("in", "k=X@5");
 
     assertStops(() -> owner.runWithCalls(Task.Mode.ALL), "AtomicReference");
+  }
+
+  private static Streams withTwoInputsToHold() {
+    Streams version = counting(DelayedStreamTest::calling, 1);
+    withOwnCount(
+        version.stream(Topic.ofStrings("other")).map(DelayedStreamTest::mixed), "other-moved");
+    return version;
   }
 
   private static KeyedStream<String, Object> calling(KeyedStream<String, String> input) {
@@ -422,23 +428,18 @@ class DelayedStreamTest {
 
   @Test
   void testDriverStopsWhereAnInstanceWould() {
-    for (Streams version :
-        List.of(
-            counting(DelayedStreamTest::calling, 2),
-            counting(in -> in.map(DelayedStreamTest::mixed), 2))) {
-      var driver = TestDriver.start(version, Instant.EPOCH);
-      driver.send(IN.record("k", "a"));
+    var driver = TestDriver.start(withTwoInputsToHold(), Instant.EPOCH);
+    driver.send(IN.record("k", "a"));
 
-      assertStops(() -> driver.send(IN.record("k", "X")), "AtomicReference");
-      assertEquals(List.of("a:null"), driver.take(OUT).stream().map(StreamRecord::value).toList());
-    }
+    assertStops(() -> driver.send(IN.record("k", "X")), "AtomicReference");
+    assertEquals(List.of("a:null"), driver.take(OUT).stream().map(StreamRecord::value).toList());
   }
 
   @Test
   void testDriverGoesOnWhereAnInstanceWouldHoldTheInput() {
     for (Streams version :
         List.of(
-            counting(DelayedStreamTest::calling, 1),
+            counting(DelayedStreamTest::calling, 2),
             counting(in -> in.map(DelayedStreamTest::mixed), 1))) {
       var driver = TestDriver.start(version, Instant.EPOCH);
       driver.send(IN.record("k", "X"));

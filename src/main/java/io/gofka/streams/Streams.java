@@ -187,9 +187,6 @@ public interface Streams {
    *   <li>A writer doesn't count if it computes the input from this application's own output, if
    *       the stream takes its timestamps from the values, or while a partition is {@linkplain
    *       #idleAfter idle}.
-   *   <li>Results of wall-clock timers don't make a writer count while its event time is over 15
-   *       minutes old. If the topic also gets other records of the writer, the writer counts from
-   *       the first such record on.
    * </ul>
    */
   default Streams waitForWriters(Duration duration) {

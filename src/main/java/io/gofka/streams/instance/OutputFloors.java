@@ -1,9 +1,7 @@
 package io.gofka.streams.instance;
 
-import io.gofka.client.Header;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.streams.access.ClusterAccess;
-import io.gofka.streams.operator.Element;
 import io.gofka.streams.status.OutputTimes;
 import io.gofka.streams.status.TimeRecords;
 import io.gofka.streams.task.OutputTime;
@@ -15,7 +13,6 @@ import io.gofka.streams.topology.TaskId;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +36,6 @@ final class OutputFloors {
   private final Writers writers;
   private final String application;
   private final Set<String> outputs;
-
-  /** The outputs to which this instance has written a record that its time covers. */
-  private final Set<String> followingInput = new HashSet<>();
-
   private Layout layout;
   private OutputTimes times;
   private boolean hasNews = true;
@@ -150,42 +143,22 @@ final class OutputFloors {
    * the floor after the transaction, since readers get that record only after the commit, and there
    * may be no further transaction for long.
    *
-   * <p>While an output has only records that are {@link Element#AHEAD_OF_INPUT}, it gets no header.
-   * Its readers would wait for as long as the input is old.
-   *
    * @param tasks those whose batches the transaction has
    */
   void addHeaders(List<EncodedRecord> records, List<RunningTask> tasks) {
-    if (outputs.isEmpty()) {
-      return;
-    }
-    records.replaceAll(this::withUserHeaders);
-    if (own.read().hasInstanceWithoutTimes()) {
+    if (outputs.isEmpty() || own.read().hasInstanceWithoutTimes()) {
       return; // Readers would wait for a floor that stands until the upgrade is over.
     }
     Map<String, Written> written = new HashMap<>();
     for (int i = 0; i < records.size(); i++) {
       EncodedRecord record = records.get(i);
-      if (followingInput.contains(record.topic())) {
+      if (outputs.contains(record.topic())) {
         written
             .computeIfAbsent(record.topic(), topic -> begin(topic, records))
             .onRecord(i, record.partition());
       }
     }
     written.forEach((topic, output) -> output.end(floorMsAfter(topic, tasks)));
-  }
-
-  /** Also notes the outputs that follow the input. */
-  private EncodedRecord withUserHeaders(EncodedRecord record) {
-    if (!outputs.contains(record.topic())) {
-      return record;
-    }
-    List<Header> headers = Element.userHeaders(record.headers());
-    if (headers.size() < record.headers().size()) {
-      return record.withHeaders(headers);
-    }
-    followingInput.add(record.topic());
-    return record;
   }
 
   private Written begin(String topic, List<EncodedRecord> records) {

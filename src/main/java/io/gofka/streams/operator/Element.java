@@ -14,26 +14,6 @@ import java.util.List;
  * @param value of a table, an {@link Update}
  */
 public record Element<K, V>(Datum<K> key, V value, long timestampMs, List<Header> headers) {
-  /**
-   * Marks a result of a wall-clock timer whose task processes old input. It follows the record
-   * through the application, and is removed at the output.
-   */
-  public static final Header AHEAD_OF_INPUT = new Header("gofka.ahead", new byte[0]);
-
-  /** Without {@link #AHEAD_OF_INPUT}. */
-  public static List<Header> userHeaders(List<Header> headers) {
-    for (int i = 0; i < headers.size(); i++) {
-      if (isInternal(headers.get(i))) {
-        return headers.stream().filter(header -> !isInternal(header)).toList();
-      }
-    }
-    return headers;
-  }
-
-  private static boolean isInternal(Header header) {
-    return header.name().equals(AHEAD_OF_INPUT.name());
-  }
-
   /** What time has caused. */
   static <K, V> Element<K, V> byTime(Datum<K> key, V value, long timestampMs) {
     return new Element<>(key, value, timestampMs, List.of());

@@ -93,9 +93,6 @@ public interface OperatorContext {
   /** The timestamp of the wall clock. */
   long wallClockMs();
 
-  /** Whether the readers of an output wait for the time of this operator. */
-  boolean isAwaitedByReaders();
-
   /**
    * Whether a record has a key. A record without a key is counted as skipped, or fails if the
    * application requires keys.

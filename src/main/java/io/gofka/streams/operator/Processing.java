@@ -1,7 +1,6 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
-import io.gofka.client.Header;
 import io.gofka.streams.GlobalTable;
 import io.gofka.streams.KeyContext;
 import io.gofka.streams.Processor;
@@ -35,9 +34,6 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
   /** Follows the time in the entry with a timer's name. */
   private static final byte[] BY_WALL_CLOCK = {1};
 
-  /** With live input, time is at most 13 minutes behind the wall clock, plus the grace. */
-  private static final long OLD_INPUT_MS = 15 * 60_000;
-
   private final OperatorContext context;
   private final TimedState state;
   private final TableView<K, S, S> table;
@@ -69,36 +65,29 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
   @Override
   public List<Expiry> expiries() {
     return List.of(
-        new Expiry(
-            EntryKind.TIMER,
-            -1,
-            timer -> fire(timer, timer.key().timeMs(), List.of()),
-            this::forget));
+        new Expiry(EntryKind.TIMER, -1, timer -> fire(timer, timer.key().timeMs()), this::forget));
   }
 
   @Override
   public Optional<Expiry> wallClockExpiry() {
     return Optional.of(
-        new Expiry(EntryKind.WALL_CLOCK_TIMER, -1, this::fireByWallClock, this::forget));
+        new Expiry(
+            EntryKind.WALL_CLOCK_TIMER,
+            -1,
+            timer -> fire(timer, context.wallClockMs()),
+            this::forget));
   }
 
   private void forget(TimedEntry timer) {
     state.delete(timer.key().as(EntryKind.TIMER_NAME));
   }
 
-  private void fireByWallClock(TimedEntry timer) {
-    long atMs = context.wallClockMs();
-    boolean isAhead = context.isAwaitedByReaders() && context.timeMs() < atMs - OLD_INPUT_MS;
-    fire(timer, atMs, isAhead ? List.of(Element.AHEAD_OF_INPUT) : List.of());
-  }
-
-  private void fire(TimedEntry timer, long atMs, List<Header> headers) {
+  private void fire(TimedEntry timer, long atMs) {
     forget(timer);
     TimedKey key = timer.key();
     String name = new String(key.rest(), StandardCharsets.UTF_8);
     long timestampMs = Math.max(0, Math.max(atMs, context.timeMs()));
-    new OneCall(
-            new Element<>(Datum.storedKey(key.key(), table.keyCodec()), name, timestampMs, headers))
+    new OneCall(Element.byTime(Datum.storedKey(key.key(), table.keyCodec()), name, timestampMs))
         .run(call -> processor.onTimer(name, call));
   }
 

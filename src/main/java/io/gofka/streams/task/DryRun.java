@@ -7,7 +7,6 @@ import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Times;
-import io.gofka.streams.state.StoreException;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Source;
 import java.util.ArrayList;
@@ -20,39 +19,34 @@ import java.util.Optional;
  * functions on its way. It changes no state, and runs neither {@code peek} nor {@code mapAsync}.
  */
 record DryRun(Map<Node, Stage> stages, StoredRecord record) {
-  /** Ordered by certainty. */
-  enum Reach {
-    NO,
-    /** A filter decides by a value that only the record's own task can compute. */
-    PERHAPS,
-    YES
-  }
-
   /**
-   * @param unknown whether further results come, whose values aren't known
+   * @param hasUnknown whether further results may come, which only the record's own task can
+   *     compute
    */
-  private record Flow(List<Element<?, ?>> known, Reach unknown) {
-    static final Flow NONE = new Flow(List.of(), Reach.NO);
+  private record Flow(List<Element<?, ?>> known, boolean hasUnknown) {
+    static final Flow NONE = new Flow(List.of(), false);
 
-    Reach reach() {
-      return known.isEmpty() ? unknown : Reach.YES;
+    boolean hasAny() {
+      return hasUnknown || !known.isEmpty();
     }
 
     Flow plus(Flow other) {
       List<Element<?, ?>> all = new ArrayList<>(known);
       all.addAll(other.known);
-      return new Flow(all, unknown.compareTo(other.unknown) > 0 ? unknown : other.unknown);
+      return new Flow(all, hasUnknown || other.hasUnknown);
     }
   }
 
-  Reach reach(Node.Input input) {
+  boolean mayReach(Node.Input input) {
     try {
-      return flowFrom(input.node()).reach();
-    } catch (RuntimeException failure) {
-      if (failure instanceof StoreException || CodecFailures.isOutage(failure)) {
+      return flowFrom(input.node()).hasAny();
+    } catch (OutOfMemoryError fatal) {
+      throw fatal;
+    } catch (Throwable failure) {
+      if (CodecFailures.isOutage(failure)) {
         throw failure;
       }
-      return Reach.PERHAPS; // The failure policy applies when its task reads it.
+      return false; // It fails in its own task, too. The current record is not at fault.
     }
   }
 
@@ -65,16 +59,12 @@ record DryRun(Map<Node, Stage> stages, StoredRecord record) {
             .filter(input -> !input.isLookup())
             .map(input -> flowFrom(input.node()))
             .reduce(Flow.NONE, Flow::plus);
-    Flow out =
-        switch (node.results()) {
-          case UNCHANGED -> in;
-          case COMPUTABLE ->
-              new Flow(stages.get(node).resultsFor(in.known(), origin()), in.unknown());
-          case UNKNOWN -> new Flow(List.of(), in.reach());
-        };
-    return node.filters() && out.unknown() == Reach.YES
-        ? new Flow(out.known(), Reach.PERHAPS)
-        : out;
+    return switch (node.results()) {
+      case UNCHANGED -> in;
+      case COMPUTABLE ->
+          new Flow(stages.get(node).resultsFor(in.known(), origin()), in.hasUnknown());
+      case UNKNOWN -> new Flow(List.of(), in.hasAny());
+    };
   }
 
   private Origin origin() {
@@ -96,6 +86,6 @@ record DryRun(Map<Node, Stage> stages, StoredRecord record) {
             reader.keepsTombstones() ? Optional.of(value) : value,
             source.timestamp().map(of -> Times.of(of.apply(value))).orElse(read.timestampMs()),
             read.headers());
-    return new Flow(List.of(element), Reach.NO);
+    return new Flow(List.of(element), false);
   }
 }

@@ -96,8 +96,7 @@ final class MeetingCheck {
     int here = task.id.partition();
     long hash = sample.hashOf(meeting.own().get(0), key);
     for (Source<?, ?> own : meeting.keepsStateOfKey() ? meeting.own() : List.<Source<?, ?>>of()) {
-      OptionalInt other =
-          otherPartition(new Way(own, hash, List.of(node.inputs().get(port))), DryRun.Reach.YES);
+      OptionalInt other = otherPartition(new Way(own, hash, List.of(node.inputs().get(port))));
       if (other.isPresent()) {
         throw stop(node, meeting, "is also in %s-%s".formatted(own.topicName(), other.getAsInt()));
       }
@@ -110,7 +109,7 @@ final class MeetingCheck {
       if (!found.isEmpty() && !hasRow(meeting, key)) {
         List<Node.Input> others = new ArrayList<>(node.inputs());
         others.remove(port);
-        OptionalInt other = otherPartition(new Way(partner, hash, others), DryRun.Reach.PERHAPS);
+        OptionalInt other = otherPartition(new Way(partner, hash, others));
         if (other.isPresent()) {
           throw stop(node, meeting, "is in %s-%s".formatted(partner.topicName(), other.getAsInt()));
         }
@@ -125,7 +124,7 @@ final class MeetingCheck {
   }
 
   /** Where the sample has a record that isn't dropped on its way. */
-  private OptionalInt otherPartition(Way way, DryRun.Reach least) {
+  private OptionalInt otherPartition(Way way) {
     BitSet others = sample.partitionsOf(way.source(), way.hash());
     others.clear(task.id.partition());
     if (others.isEmpty()) {
@@ -134,9 +133,7 @@ final class MeetingCheck {
     for (StoredRecord record :
         sample.recordsOf(way.source(), way.hash(), harmless.getOrDefault(way, 0))) {
       if (others.get(record.partition())
-          && way.inputs().stream()
-              .map(new DryRun(stages, record)::reach)
-              .anyMatch(reach -> reach.compareTo(least) >= 0)) {
+          && way.inputs().stream().anyMatch(new DryRun(stages, record)::mayReach)) {
         return OptionalInt.of(record.partition());
       }
       harmless.merge(way, 1, Integer::sum);
@@ -157,7 +154,7 @@ final class MeetingCheck {
         Stream.concat(meeting.own().stream(), meeting.partners().stream()).distinct().toList();
     List<Source<?, ?>> foreign = topics.stream().filter(sample::hasForeignKeys).toList();
     return new StoreException(
-        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. Add .repartition(name) to %s, and give new names to the state that is computed from it, or compute everything again after: gofka streams reset %s"
+        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. A filter for such records counts only before any mapAsync, join or state. Add .repartition(name) to %s, and give new names to the state that is computed from it, or compute everything again after: gofka streams reset %s"
             .formatted(
                 task.id,
                 StepRunner.place(task.step),

@@ -29,6 +29,9 @@ final class MergingLane extends InputLane {
 
   private static final int MARKS = -1;
 
+  /** The sender may be stuck, and then no stamp comes however far the lane reads. */
+  private static final int MAX_STORED_FOR_RELAYS = 10_000;
+
   private record Held(Place place, StoredRecord record) {}
 
   final List<StampRelay> relays = new ArrayList<>(0);
@@ -193,7 +196,7 @@ final class MergingLane extends InputLane {
       // A sender that holds a record, too, writes stamps although its offsets stand still.
       if (mayGetEarlierFrom(sender, waiting)
           && (!task.held.isEmpty()
-              || !relays.isEmpty()
+              || (!relays.isEmpty() && storedRecords() < MAX_STORED_FOR_RELAYS)
               || senders.mayHaveWritten(sender, input.position()))) {
         return new Hold(input.firstUnread());
       }

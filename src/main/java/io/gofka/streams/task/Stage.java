@@ -527,11 +527,6 @@ final class Stage implements OperatorContext {
     return task.now().timestampMs();
   }
 
-  @Override
-  public boolean isAwaitedByReaders() {
-    return task.setup.hasPauses() && task.layout().topology().outputs().follow(node);
-  }
-
   /** What its wall-clock timers do, if its operator can set any. */
   Optional<Operator.Expiry> wallClockExpiry() {
     return operator.wallClockExpiry();

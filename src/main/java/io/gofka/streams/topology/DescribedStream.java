@@ -100,12 +100,6 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     return node;
   }
 
-  private Node addFilter(String label, Function<OperatorContext, Operator<K, V>> operator) {
-    Node node = addFunction(label, operator);
-    node.filters = true;
-    return node;
-  }
-
   /** Notes this stream at the node's inputs that it feeds, and returns the node. */
   Node into(Node node) {
     for (int port = 0; port < node.inputs().size(); port++) {
@@ -175,7 +169,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public KeyedStream<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
     return sameRecords(
-        addFilter(
+        addFunction(
             "filter",
             context ->
                 record -> {
@@ -224,7 +218,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       Function<? super V, ? extends Iterable<? extends R>> function) {
     Objects.requireNonNull(function, "function");
     return newValues(
-        addFilter(
+        addFunction(
             "flatMap",
             context ->
                 record -> {
@@ -261,7 +255,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                                 record.keyValue(),
                                 record.value(),
                                 Instant.ofEpochMilli(record.timestampMs()),
-                                Element.userHeaders(record.headers())))));
+                                record.headers()))));
     return new DescribedStream<>(
         app,
         node.output(0),
@@ -294,7 +288,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public KeyedStream<K, V> grace(Duration outOfOrder) {
     long graceMs = Times.of(outOfOrder, 0, "a grace");
     Node node =
-        addFunction(
+        add(
             "grace " + Times.text(graceMs),
             context ->
                 new Operator<>() {
@@ -414,7 +408,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   private <T, R> KeyedStream<K, R> lookUp(Table<K, T> table, Joiner<V, T, R> joiner) {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
     app.requireNoExpiringSource(rows.name());
-    Node node =
+    return newValues(
         into(
             app.add(
                 joiner.type().method() + " " + rows.name(),
@@ -427,9 +421,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                                 record,
                                 joiner.apply(record.value(), rows.view().rowFor(context, record)));
                           }
-                        }));
-    node.filters = joiner.type() == Joiner.Type.INNER;
-    return newValues(node);
+                        })));
   }
 
   @Override
@@ -453,17 +445,15 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Objects.requireNonNull(key, "key");
     DescribedGlobalTable<G, T> rows = DescribedGlobalTable.of(table);
     app.requireOwn(rows.app());
-    Node node =
-        addFunction(
+    return newValues(
+        add(
             joiner.type().method() + " global " + rows.topic().name(),
             context ->
                 record ->
                     context.emitIfAny(
                         record,
                         joiner.apply(
-                            record.value(), rows.row(context, key.apply(record.value())))));
-    node.filters = joiner.type() == Joiner.Type.INNER;
-    return newValues(node);
+                            record.value(), rows.row(context, key.apply(record.value()))))));
   }
 
   @Override

@@ -104,9 +104,7 @@ public record DescribedTable<K, V>(
   @Override
   public Table<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
-    DescribedTable<K, V> kept = viewOf("filter", (key, row) -> keep.test(row) ? row : null, codec);
-    kept.output().node().filters = true;
-    return kept;
+    return viewOf("filter", (key, row) -> keep.test(row) ? row : null, codec);
   }
 
   @Override
@@ -121,7 +119,7 @@ public record DescribedTable<K, V>(
     return viewOf("mapWithKey", Objects.requireNonNull(function, "function"), rows);
   }
 
-  private <R> DescribedTable<K, R> viewOf(
+  private <R> Table<K, R> viewOf(
       String label, BiFunction<? super K, ? super V, ? extends R> function, Codec<R> rows) {
     Codec<R> placed =
         rows == codec ? rows : app.inState(name, Objects.requireNonNull(rows, "codec"));

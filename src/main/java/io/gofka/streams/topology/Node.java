@@ -53,7 +53,7 @@ public final class Node {
   int concurrency;
   boolean endsTable;
   Results results = Results.UNKNOWN;
-  boolean filters;
+
   final List<Feed<?, ?>> feeds = new ArrayList<>();
   boolean isTimed;
   long graceMs;
@@ -138,11 +138,6 @@ public final class Node {
 
   public Results results() {
     return results;
-  }
-
-  /** Whether it is meant to leave records out: a filter, a {@code flatMap} or an inner join. */
-  public boolean filters() {
-    return filters;
   }
 
   /** Whether the stream of this reader has optional values. */

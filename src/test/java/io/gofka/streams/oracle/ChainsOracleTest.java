@@ -71,8 +71,8 @@ class ChainsOracleTest {
 
   @Test
   void timeOfTheWriterCountsOnlyAfterItsCommit() {
-    Scenario scenario = ChainExamples.keysChangedByUnevenTasks();
+    Chain slow = Chain.PLAIN.withSlow(List.of(new SlowPartition("s0", 0, 500)));
 
-    check(scenario.in(scenario.chain().withSlowCommits(Set.of(0))));
+    check(HOURS.in(slow.withSlowCommits(Set.of(0))));
   }
 }

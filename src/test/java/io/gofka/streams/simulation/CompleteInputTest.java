@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.TopicPartition;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
@@ -75,6 +77,7 @@ class CompleteInputTest {
     chain.stop("first");
     assertEquals(0, chain.total("mid"));
 
+    chain.cluster.log(new TopicPartition("in", 0)).slowDown(World.SECONDS);
     chain.start(hourly);
     chain.runUntil("09:01");
     assertEquals(20, chain.total("mid"));

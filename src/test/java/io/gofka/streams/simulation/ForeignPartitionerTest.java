@@ -5,6 +5,7 @@ import static io.gofka.streams.simulation.Scene.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.simulation.QuietLogs;
@@ -247,6 +248,9 @@ class ForeignPartitionerTest {
     return switch (operator) {
       case "filter" -> all.map(String::strip).filter(value -> unlessNoise(value) != null);
       case "map" -> all.map(ForeignPartitionerTest::unlessNoise);
+      case "failure" ->
+          all.map(
+              value -> Optional.ofNullable(unlessNoise(value)).orElseThrow(AssertionError::new));
       case "origin" ->
           all.mapWithOrigin(
               (origin, value) ->
@@ -256,8 +260,9 @@ class ForeignPartitionerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"filter", "map", "origin", "mapAsync"})
+  @ValueSource(strings = {"filter", "map", "failure", "origin", "mapAsync"})
   void aggregateStopsOnlyIfTheRecordsInAnotherPartitionReachIt(String operator) {
+    app.onFailure(FailurePolicy.skip().retries(0));
     List<String> peeked = new ArrayList<>();
     withoutNoise(app.stream(IN).peek((key, value) -> peeked.add(value)), operator)
         .aggregate("n", count())
@@ -297,13 +302,13 @@ class ForeignPartitionerTest {
   }
 
   @Test
-  void aggregateRunsIfAFilterBehindACallMayDropTheOtherRecords() {
+  void aggregateStopsIfOnlyACallCouldTellWhetherTheOtherRecordsReachIt() {
     withoutNoise(app.stream(IN).mapAsync(1, value -> Uni.createFrom().item(value)), "filter")
         .aggregate("n", count());
     scene.send(IN.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
     write(IN, Partitioner.THIRD, 0, 1);
     startThree(app);
 
-    scene.assertRuns();
+    scene.assertAllStop("counts only before any mapAsync");
   }
 }

@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long the windows of the application {@code second} wait for the writer of its input. */
 @InCi
@@ -297,45 +295,28 @@ class WritersTest {
     assertTrue(chain.statusRecords("first", "times").size() - times <= 8);
   }
 
-  /** Emits 1 a second after a key's last record. */
-  private record Debouncing(boolean passesRecordsOn)
-      implements Processor<String, Long, Long, Long> {
+  /** Emits a key's first record by a wall-clock timer, and its later records at once. */
+  private static final class TimerFirst implements Processor<String, Long, Long, Long> {
     @Override
     public void onRecord(Long number, KeyContext<String, Long, Long> key) {
-      key.emit(passesRecordsOn ? number : null);
-      key.setWallClockTimer("quiet", ofSeconds(1));
+      if (key.state() == null) {
+        key.setState(number);
+        key.setWallClockTimer("first", ofSeconds(1));
+      } else {
+        key.emit(number);
+      }
     }
 
     @Override
     public void onTimer(String name, KeyContext<String, Long, Long> key) {
-      key.emit(1L);
+      key.emit(key.state());
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void resultsOfWallClockTimersDoNotWaitForTheTimeOfOldInput(boolean isBehindKeyBy) {
-    Streams app = Streams.named("first");
-    var results =
-        app.stream(numbers("in"))
-            .process("p", Codec.int64(), new Debouncing(false))
-            .withCodec(Codec.int64());
-    (isBehindKeyBy ? results.keyBy("all", any -> "all", Codec.string()) : results)
-        .records()
-        .map(record -> record.value() + record.headers().size())
-        .to(numbers("mid"));
-    chain.send(0, at("02:00"));
-    chain.start(app);
-    chain.start(second);
-
-    assertCompleteAt("09:09");
-    assertEquals(List.of(), chain.records("mid").get(0).headers());
-  }
-
   @Test
-  void resultsOfWallClockTimersDoNotMakeOldRecordsOfTheSameOutputLate() {
+  void resultOfAWallClockTimerMakesNoOldRecordLateAndItsWaitNamesARemedy() {
     Streams app = Streams.named("first");
-    app.stream(numbers("in")).process("p", Codec.int64(), new Debouncing(true)).to(numbers("mid"));
+    app.stream(numbers("in")).process("p", Codec.int64(), new TimerFirst()).to(numbers("mid"));
     chain.send(0, at("02:00"));
     chain.start(app);
     chain.start(second);
@@ -343,9 +324,12 @@ class WritersTest {
     chain.send(0, at("02:04"));
     chain.runUntil("09:09");
 
-    assertEquals(0, chain.total("late"));
-    assertEquals(2, chain.total("out"));
-    chain.records("mid").forEach(record -> assertEquals(1, record.headers().size()));
+    assertEquals(1, chain.total("out"));
+    assertStatus("If only its wall-clock timers write there, set app.ignoreWriter");
+
+    chain.stop("second");
+    chain.start(summing("second", "mid", 5, "out").ignoreWriter("first"));
+    assertCompleteAt("09:13");
   }
 
   @Test

@@ -17,6 +17,7 @@ const lags = group => ['behind', 'falling behind', 'catching up'].includes(group
 function isExplained(group) {
   const cause = group.why?.cause;
   if (!group.members || group.unread) return false;
+  if (cause === 'never_committed' || group.why?.positions.length) return true;
   return standstills.includes(cause) || (lags(group) && [...warnings, ...harmless].includes(cause));
 }
 

@@ -70,7 +70,7 @@ export function open(main, place) {
     if (state.tiered?.fails) return health('warn', name, html`Its tiered storage fails. ${manual('tiered#when-something-fails', 'What to do')}`);
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${mirrorState(state.mirror)}.`);
     const rest = isEmpty() ? 'It is empty.' : state.partial ? `${plural(state.partitions, 'partition')}; the figures of some are missing.` : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
-      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : `${state.records ? 'Up to ' : ''}${plural(state.records, 'record')}`}, kept for ${kept(state)}.${state.rate === undefined ? '' : ' Nobody writes now.'}`;
+      : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined || state.partial ? plural(state.partitions, 'partition') : `${state.records ? 'Up to ' : ''}${plural(state.records, 'record')}`}, kept for ${kept(state)}.${state.rate === undefined ? '' : ' Nobody writes now.'}`;
     return health(undefined, name, rest);
   }
 

@@ -31,6 +31,10 @@ public record LagCause(
     CATCHING_UP,
     UNOWNED_PARTITION,
     ABORTED_RECORDS,
+    /**
+     * A partition with older records has an owner, but no committed offset, and so no known lag.
+     */
+    NEVER_COMMITTED,
     RARE_COMMITS,
     KEEPING_UP
   }

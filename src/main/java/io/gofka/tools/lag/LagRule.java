@@ -90,12 +90,13 @@ final class LagRule {
     }
     return stuck()
         .or(this::openTransaction)
-        .or(this::hot)
         .or(this::noCommits)
+        .or(this::unmeasured)
+        .or(this::hot)
         .or(this::slow)
         .or(this::unowned)
         .or(this::aborted)
-        .or(this::unmeasured)
+        .or(this::uncommitted)
         .orElseGet(this::keepingUp);
   }
 
@@ -113,7 +114,7 @@ final class LagRule {
             Kind.NO_MEMBERS,
             "has no members.",
             "Records wait in " + names(waiting) + ".",
-            "Start a consumer. If it fails at a record, skip that record. ",
+            "Start a consumer, unless the consumers assign partitions themselves, as Flink does. If a consumer fails at a record, stop it and skip that record. ",
             waiting);
   }
 
@@ -171,9 +172,9 @@ final class LagRule {
 
   /** If the members without a hot partition lag as well, the whole group is too slow. */
   private Optional<LagCause> hot() {
-    List<PartitionProgress> hot = only(lagging(), it -> isHot(it) && !catchesUp(List.of(it)));
-    boolean commits = !busyOwners.isEmpty() || hot.stream().anyMatch(this::isOvertaken);
-    if (!owners(hot).containsAll(owners(lagging())) || !commits) {
+    List<PartitionProgress> hot =
+        only(behind, it -> it.hasMoved() && isHot(it) && !catchesUp(List.of(it)));
+    if (!owners(hot).containsAll(owners(lagging()))) {
       return Optional.empty();
     }
     return first(hot)
@@ -181,7 +182,7 @@ final class LagRule {
             it ->
                 new LagCause(
                     Kind.HOT_PARTITION,
-                    "lags in a hot partition: " + names(hot) + ".",
+                    "lags in a hot partition: " + names(hot) + endOfSummary(),
                     "%s grows by %s offsets a second, the topic's other partitions by %s on average. The group advances there by %s."
                         .formatted(
                             it.partition(),
@@ -205,7 +206,7 @@ final class LagRule {
   }
 
   private Optional<LagCause> noCommits() {
-    List<PartitionProgress> silent = only(waiting, it -> !busyOwners.contains(it.owner()));
+    List<PartitionProgress> silent = only(waiting, it -> !mayWaitItsTurn(it));
     return first(silent)
         .map(
             it ->
@@ -214,8 +215,12 @@ final class LagRule {
                     "stands still " + place(silent) + ".",
                     "It has not moved there for at least "
                         + time(it.standsMs())
-                        + ": its consumer is stuck, or commits less often than that.",
-                    "",
+                        + (busyOwners.contains(it.owner())
+                            ? ": its consumer is stuck there, or busy with other partitions."
+                            : ": its consumer is stuck, or commits less often than that."),
+                    isHot(it)
+                        ? "The partition gets far more records than the others, so a batch may take long. "
+                        : "",
                     silent));
   }
 
@@ -240,7 +245,7 @@ final class LagRule {
       return Optional.of(
           new LagCause(
               Kind.CATCHING_UP,
-              "is catching up.",
+              "is catching up" + endOfSummary(),
               evidence,
               standstill().strip(),
               positions(waiting)));
@@ -249,7 +254,7 @@ final class LagRule {
       return Optional.of(
           new LagCause(
               Kind.SLOW_MEMBER,
-              "has a slow member: " + lagging.get(0).owner() + ".",
+              "has a slow member: " + lagging.get(0).owner() + endOfSummary(),
               evidence,
               "The other members keep up. Look at this member's log and machine." + standstill(),
               positions(waiting)));
@@ -261,10 +266,14 @@ final class LagRule {
     return Optional.of(
         new LagCause(
             Kind.SLOW_GROUP,
-            "reads too slowly to catch up.",
+            "reads too slowly to catch up" + endOfSummary(),
             evidence,
             advice + standstill(),
             positions(waiting)));
+  }
+
+  private String endOfSummary() {
+    return waiting.isEmpty() ? "." : ", and stands still " + place(waiting) + ".";
   }
 
   private String standstill() {
@@ -311,9 +320,12 @@ final class LagRule {
   }
 
   private Optional<LagCause> unmeasured() {
-    if (watch.latest().unmeasured() > 0) {
-      return Optional.of(unknown(withoutLeader()));
-    }
+    return watch.latest().unmeasured() > 0
+        ? Optional.of(unknown(withoutLeader()))
+        : Optional.empty();
+  }
+
+  private Optional<LagCause> uncommitted() {
     if (watch.partitions().isEmpty()) {
       return Optional.of(unknown("It has no committed offsets."));
     }
@@ -322,10 +334,12 @@ final class LagRule {
     return first(uncommitted)
         .map(
             it ->
-                unknown(
-                    "It has never committed in "
-                        + names(uncommitted)
-                        + ": its consumer began at the end, or has not finished its first batch."));
+                new LagCause(
+                    Kind.NEVER_COMMITTED,
+                    "has never committed in " + names(uncommitted) + ".",
+                    "Its consumer is stuck in its first batch, or began after the records there.",
+                    FAILING_RECORD,
+                    positions(uncommitted)));
   }
 
   private String withoutLeader() {

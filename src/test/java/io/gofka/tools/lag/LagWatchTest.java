@@ -97,7 +97,8 @@ class LagWatchTest {
   void oldRecordsWithoutACommitAreNeitherStuckNorRead() {
     keepsUp("a");
     partition("a", second -> GroupSample.NOT_COMMITTED, AT_FIVE);
-    assertEquals(Kind.UNKNOWN, watchUntil(60).kind());
+    assertEquals(Kind.NEVER_COMMITTED, watchUntil(60).kind());
+    assertEquals(0, watchUntil(61).positions().get(0).offset());
   }
 
   @ParameterizedTest
@@ -139,8 +140,11 @@ class LagWatchTest {
     partition("a", every(5, 0, second -> 3 * second), TEN_A_SECOND);
     partition("a", AT_FIVE, TEN_A_SECOND);
     keepsUp("b");
-    assertEquals("has a slow member: a.", watchUntil(200).summary());
+    assertEquals(
+        "has a slow member: a, and stands still at offset 5 of orders-1.",
+        watchUntil(200).summary());
     assertEquals(Set.of(Kind.UNKNOWN, Kind.SLOW_MEMBER), seen);
+    assertEquals(Kind.NO_COMMITS, watchUntil(300).kind());
   }
 
   @ParameterizedTest
@@ -156,11 +160,13 @@ class LagWatchTest {
   }
 
   @Test
-  void hotPartitionIsNamedAlsoWhileItsMemberWorksOnALargeBatch() {
+  void partitionIsCalledHotOnlyOnceItHasMoved() {
     keepsUp("a");
     partition("b", every(50, 0, second -> 10 * second), second -> 1_000 + 100 * second);
+    assertEquals("stands still at offset 0 of orders-1.", watchUntil(49).summary());
+    seen.clear();
     assertEquals("lags in a hot partition: orders-1.", watchUntil(200).summary());
-    assertEquals(Set.of(Kind.UNKNOWN, Kind.HOT_PARTITION), seen);
+    assertEquals(Set.of(Kind.HOT_PARTITION), seen);
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientThreads;
-import io.gofka.dashboard.standalone.StandaloneDashboard;
+import io.gofka.dashboard.standalone.StandaloneVerticle;
 import io.gofka.schema.Registry;
 import io.gofka.schema.SchemaCache;
 import io.gofka.tools.admin.Tools;
@@ -69,8 +69,9 @@ public final class DashboardCommand implements Callable<Integer> {
 
   private int serve(Vertx vertx, Gofka client, Gofka pollClient) throws InterruptedException {
     var dashboard =
-        new StandaloneDashboard(
-            new StandaloneDashboard.Settings(
+        new StandaloneVerticle(
+            vertx,
+            new StandaloneVerticle.Settings(
                 client, pollClient, findRegistry(Tools.of(client)), httpPort, commands));
     try {
       await(vertx.deployVerticle(dashboard));

@@ -2,8 +2,8 @@
  * The dashboard outside a node, for {@code gofka dashboard}: one person's page for any Kafka
  * cluster.
  *
- * <p>{@link io.gofka.dashboard.standalone.StandaloneDashboard} serves the same areas as a node, on
- * a polled cluster. Every request runs with the command's login, so the brokers decide what is
+ * <p>{@link io.gofka.dashboard.standalone.StandaloneVerticle} serves the same areas as a node, on a
+ * polled cluster. Every request runs with the command's login, so the brokers decide what is
  * allowed. {@code SecretPath} keeps other users of the machine from using that login.
  *
  * <p>No view asks which server it shows. {@code Gaps} adds the field {@code gaps} to each view and

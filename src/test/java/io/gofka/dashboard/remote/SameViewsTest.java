@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.feed.FeedsShell;
-import io.gofka.dashboard.standalone.StandaloneDashboard;
+import io.gofka.dashboard.standalone.StandaloneVerticle;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
@@ -109,8 +109,8 @@ class SameViewsTest {
             return NODE.admin().listGroups().all().get().size() == 4;
           });
       var polling =
-          new StandaloneDashboard(
-              new StandaloneDashboard.Settings(client, client, Optional.empty(), 0, false));
+          new StandaloneVerticle(
+              vertx, new StandaloneVerticle.Settings(client, client, Optional.empty(), 0, false));
       Hang.await(vertx.deployVerticle(polling));
       WebSocketClient sockets = vertx.createWebSocketClient();
       keepViewsOpen(sockets, ownPage());

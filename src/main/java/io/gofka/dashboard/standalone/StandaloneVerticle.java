@@ -21,11 +21,12 @@ import io.gofka.dashboard.web.SecretPath;
 import io.gofka.dashboard.web.Site;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusVerticle;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RemoteRegistry;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * Serves the dashboard of any Kafka cluster at the loopback address. It needs a Vert.x of its own,
  * because calls have fixed addresses on the event bus.
  */
-public final class StandaloneDashboard extends VerticleBase {
+public final class StandaloneVerticle extends BusVerticle {
   private static final String HOST = "127.0.0.1";
 
   /** The URL of a page holds its whole search. */
@@ -80,7 +81,8 @@ public final class StandaloneDashboard extends VerticleBase {
   private List<Area> areas = List.of();
   private HttpServer server;
 
-  public StandaloneDashboard(Settings settings) {
+  public StandaloneVerticle(Vertx vertx, Settings settings) {
+    super(new Bus(vertx));
     this.settings = settings;
   }
 
@@ -100,7 +102,9 @@ public final class StandaloneDashboard extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return Future.join(areas.stream().map(Area::close).toList()).eventually(cluster::close);
+    return Future.join(areas.stream().map(Area::close).toList())
+        .eventually(cluster::close)
+        .eventually(super::stop);
   }
 
   private static HttpServerOptions serverOptions() {
@@ -154,10 +158,10 @@ public final class StandaloneDashboard extends VerticleBase {
 
   /** Nothing listens on the bus: only the sources of reports and {@link #NEEDING_A_NODE} use it. */
   private DashboardContext areaContext(LoginsShell logins) {
-    Registry registry = settings.registry().orElseGet(StandaloneDashboard::missingRegistry);
+    Registry registry = settings.registry().orElseGet(StandaloneVerticle::missingRegistry);
     return new DashboardContext(
         vertx,
-        new Bus(vertx),
+        bus,
         new LogShards(1),
         cluster,
         new GroupLags(cluster),

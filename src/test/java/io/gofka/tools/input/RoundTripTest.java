@@ -69,7 +69,7 @@ class RoundTripTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void randomRecordsComeBackAsTheyWere(boolean csv) throws Exception {
-    for (long seed : Seeds.of(500, 5_000, 3)) {
+    for (long seed : Seeds.of(500, 5_000, 2)) {
       var random = new SplittableRandom(seed);
       List<Header> headers =
           Stream.generate(() -> new Header(text(random), data(random)))

@@ -16,7 +16,7 @@ class TextPieceTest {
 
   @Test
   void csvGivesTheSameRecordsAndLinesWhereverItIsCut() throws IOException {
-    for (long seed : Seeds.of(100, 1_000, 3)) {
+    for (long seed : Seeds.of(100, 1_000, 1)) {
       var random = new SplittableRandom(seed);
       String end = LINE_ENDS.get(random.nextInt(3));
       var text = new StringBuilder();

@@ -38,6 +38,7 @@ class PolledLagTest {
   void groupsThatKeepUpDoNotFallBehindBetweenTheirTurns() throws Exception {
     start(3_000);
     kafka.watch();
+    kafka.pass(7); // The first groups may have been read before the first log ends.
 
     for (int second = 0; second < 8; second++) {
       kafka.end.addAndGet(1_000);

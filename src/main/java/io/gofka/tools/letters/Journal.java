@@ -27,6 +27,7 @@ import java.util.UUID;
 final class Journal {
   static final String PREFIX = "__sent_back.";
 
+  private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_NAME_LENGTH = 249;
   private static final int MAX_TOMBSTONES = 1_000;
 
@@ -123,9 +124,9 @@ final class Journal {
    * Returns false if the claim doesn't count, because the journal has grown since {@link #read}.
    */
   Future<Boolean> claim(List<LetterBatch> batches) {
-    return create()
+    return (exists ? requireCompacted() : create())
         .compose(
-            created ->
+            usable ->
                 append(
                     new JournalEntry(letters.id(), endOffset, batches, List.of(), List.of()),
                     Set.of()))
@@ -135,19 +136,51 @@ final class Journal {
 
   /** Stores the results of the last claim, and deletes obsolete entries. */
   Future<Void> finish(List<LetterBatch> written, List<LetterBatch> refused) {
-    return append(
-            new JournalEntry(letters.id(), endOffset, List.of(), written, refused), obsoleteKeys)
-        .mapEmpty();
+    var entry = new JournalEntry(letters.id(), endOffset, List.of(), written, refused);
+    return keysToDelete().compose(keys -> append(entry, keys)).mapEmpty();
   }
 
+  /**
+   * If the dead-letter topic was created again, the entries with another id are the newer entries.
+   */
+  private Future<Set<String>> keysToDelete() {
+    return obsoleteKeys.isEmpty()
+        ? Future.succeededFuture(Set.of())
+        : client
+            .cluster()
+            .refreshNow(letters.name())
+            .map(now -> now.id().equals(letters.id()) ? obsoleteKeys : Set.<String>of())
+            .otherwise(Set.of());
+  }
+
+  /** A lost entry makes a duplicate, so the journal is at least as durable as the letters. */
   private Future<Void> create() {
     NewTopic topic =
-        NewTopic.of(name, 1).replicas(letters.partitions().get(0).replicas().size()).compacted();
-    return exists
-        ? Future.succeededFuture()
-        : client
-            .await(name, client.kafka().admin().ensureTopic(topic))
-            .onSuccess(created -> exists = true);
+        NewTopic.of(name, 1)
+            .replicas(letters.partitions().get(0).replicas().size())
+            .compacted()
+            .setting("unclean.leader.election.enable", "false");
+    return client
+        .topicSetting(letters.name(), MIN_ISR)
+        .map(minIsr -> minIsr.map(value -> topic.setting(MIN_ISR, value)).orElse(topic))
+        .compose(wanted -> client.await(name, client.kafka().admin().ensureTopic(wanted)))
+        .onSuccess(created -> exists = true);
+  }
+
+  /** An operator, or a client that has asked for the name, may have created the journal. */
+  private Future<Void> requireCompacted() {
+    return client
+        .topicSetting(name, "cleanup.policy")
+        .map(
+            policy -> {
+              if (policy.orElse("").contains("delete")) {
+                throw new GofkaException.Refused(
+                    "the topic %s has cleanup.policy=%s, so it would forget which letters were sent back; set cleanup.policy=compact"
+                        .formatted(name, policy.orElseThrow()),
+                    null);
+              }
+              return null;
+            });
   }
 
   /** Returns the entry's offset. */

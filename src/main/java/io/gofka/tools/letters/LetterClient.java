@@ -126,19 +126,27 @@ record LetterClient(Gofka kafka, Duration limit) {
    * How long a broker remembers a producer: the default, unless the user can read a shorter time.
    */
   Future<Long> producerExpirationMs(int brokerId) {
-    return Gofka.toFuture(kafka.admin().settings(ConfigResource.broker(brokerId)))
-        .recover(
-            cause ->
-                cause instanceof GofkaException.AccessDenied
-                    ? Future.succeededFuture(Map.of())
-                    : Future.failedFuture(cause))
+    return Gofka.toFuture(setting(ConfigResource.broker(brokerId), "producer.id.expiration.ms"))
         .map(
-            all ->
-                Optional.ofNullable(all.get("producer.id.expiration.ms"))
-                    .flatMap(Setting::value)
+            value ->
+                value
                     .map(Long::parseLong)
                     .filter(ms -> ms < DEFAULT_PRODUCER_EXPIRATION_MS)
                     .orElse(DEFAULT_PRODUCER_EXPIRATION_MS));
+  }
+
+  /** Empty if the user may not read the setting. */
+  Future<Optional<String>> topicSetting(String topic, String name) {
+    return await(topic, setting(ConfigResource.topic(topic), name));
+  }
+
+  private Uni<Optional<String>> setting(ConfigResource of, String name) {
+    return kafka
+        .admin()
+        .settings(of)
+        .onFailure(GofkaException.AccessDenied.class)
+        .recoverWithItem(Map.of())
+        .map(all -> Optional.ofNullable(all.get(name)).flatMap(Setting::value));
   }
 
   AdminCalls calls() {

@@ -24,6 +24,9 @@
  * sender claims it too, and writes it with the same producer id and sequence number, so the leader
  * stores it once. The letters of a batch are free again when all its claims have been refused.
  *
+ * <p>A new journal gets the replication factor and {@code min.insync.replicas} of the dead-letter
+ * topic, and no unclean elections. A journal whose {@code cleanup.policy} deletes is refused.
+ *
  * <h2>Limits</h2>
  *
  * <ul>
@@ -32,6 +35,8 @@
  *       with any idempotent producer, a leader that has lost the id early stores the batch again.
  *   <li>The journal knows the dead-letter topic by its id. In a mirror's copy or a restored topic
  *       with another id, all letters count as not sent.
+ *   <li>Without {@code DescribeConfigs}, a sender can neither copy {@code min.insync.replicas} nor
+ *       check the {@code cleanup.policy}.
  *   <li>A sender deletes the entries about letters that have left their topic. The journal of a
  *       deleted topic stays until you delete it.
  * </ul>

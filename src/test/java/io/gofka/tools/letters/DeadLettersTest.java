@@ -1,9 +1,13 @@
 package io.gofka.tools.letters;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Position;
@@ -26,6 +30,15 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +47,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Kafka's consumer judges what arrives. As by default, it would also get aborted records. */
 @InCi
 class DeadLettersTest {
-  @RegisterExtension static final TestNode NODE = TestNode.inMemory();
+  @RegisterExtension
+  static final TestNode NODE =
+      TestNode.inMemory()
+          .with("kafka.authorizer.class.name", "StandardAuthorizer")
+          .with("kafka.allow.everyone.if.no.acl.found", true)
+          .with("kafka.unclean.leader.election.enable", true);
 
   private final Instant timestamp = Instant.now();
   private final String jobs = "jobs-" + UUID.randomUUID();
@@ -73,15 +91,25 @@ class DeadLettersTest {
   }
 
   private String send(List<KafkaRecord<byte[], byte[]>> letters, Repeat repeat) {
-    return Hang.await(sending(letters, repeat)).groups().stream()
+    return outcomes(Hang.await(sending(letters, repeat)));
+  }
+
+  static String outcomes(LetterReport report) {
+    return report.groups().stream()
         .map(group -> group.records() + " " + group.result().outcome().word())
         .collect(Collectors.joining(", "));
   }
 
   private static List<String> valuesIn(String topic) {
+    return valuesIn(NODE.address(), topic);
+  }
+
+  static List<String> valuesIn(String bootstrap, String topic) {
+    Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "fetch.max.wait.ms", 1);
     var partition = new org.apache.kafka.common.TopicPartition(topic, 0);
     List<String> values = new ArrayList<>();
-    try (var consumer = NODE.consumer(Map.of("fetch.max.wait.ms", 1))) {
+    try (var consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(List.of(partition));
       consumer.seek(partition, 0);
       long end = consumer.endOffsets(List.of(partition)).get(partition);
@@ -211,5 +239,59 @@ class DeadLettersTest {
         4,
         Collections.frequency(valuesIn(Journal.PREFIX + dead), null),
         "claim and result of a and b");
+  }
+
+  /** A topic's first ACL denies all other operations. */
+  private static void allow(AclOperation operation, String topic) throws Exception {
+    var acl =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+            new AccessControlEntry("User:*", "*", operation, AclPermissionType.ALLOW));
+    NODE.admin().createAcls(List.of(acl)).all().get();
+  }
+
+  @Test
+  void deniedLettersGoBackOnceWhenTheWriteIsAllowed() throws Exception {
+    var letters = write("a", "b", "c");
+    allow(AclOperation.READ, dead);
+    claim(letters.subList(0, 1), Duration.ZERO).run();
+    allow(AclOperation.READ, jobs);
+    assertEquals("2 failed", send(letters.subList(1, 3), Repeat.NONE));
+    assertEquals("1 unknown, 2 failed", send(letters, Repeat.NONE));
+    assertEquals(List.of("a"), valuesIn(jobs));
+    allow(AclOperation.WRITE, jobs);
+    assertEquals("2 sent", send(letters.subList(0, 2), Repeat.NONE));
+    assertEquals(List.of("a", "b"), valuesIn(jobs));
+  }
+
+  @Test
+  void journalIsAsDurableAsItsLetters() {
+    Hang.await(
+        kafka
+            .admin()
+            .ensureSettings(ConfigResource.topic(dead), Map.of("min.insync.replicas", "2")));
+    assertEquals("1 sent", send(write("a"), Repeat.NONE));
+    var settings = Hang.await(kafka.admin().settings(ConfigResource.topic(Journal.PREFIX + dead)));
+    assertEquals("2", settings.get("min.insync.replicas").value().orElseThrow());
+    assertEquals("false", settings.get("unclean.leader.election.enable").value().orElseThrow());
+  }
+
+  @Test
+  void journalWhoseEntriesWouldExpireIsRefused() {
+    Hang.await(kafka.admin().ensureTopic(Journal.PREFIX + dead, 1));
+    var letters = write("a");
+    var refused = assertThrows(GofkaException.Refused.class, () -> send(letters, Repeat.NONE));
+    assertTrue(refused.getMessage().contains("cleanup.policy=compact"), refused::getMessage);
+    assertEquals(List.of(), valuesIn(jobs));
+  }
+
+  @Test
+  void frozenSenderOfADeletedTopicKeepsTheEntriesOfTheNewTopic() {
+    var stale = new Journal(client, onLoop(() -> client.cluster().refreshNow(dead)));
+    Hang.await(kafka.admin().planDeleteTopic(dead).chain(plan -> plan.apply()));
+    createTopics();
+    assertEquals("1 sent", send(write("a"), Repeat.NONE));
+    onLoop(() -> stale.read(List.of()).compose(read -> stale.finish(List.of(), List.of())));
+    assertEquals(0, Collections.frequency(valuesIn(Journal.PREFIX + dead), null), "tombstones");
   }
 }

@@ -24,7 +24,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
@@ -55,6 +57,7 @@ final class PolledMetadata {
   private Set<Integer> brokerIds = Set.of();
   private Topics topics = new Topics(TreePMap.empty(), HashTreePMap.empty());
   private long partitions;
+  private boolean hadReassignments;
 
   PolledMetadata(Source source, PolledQuorum quorum) {
     this.source = source;
@@ -67,6 +70,10 @@ final class PolledMetadata {
   }
 
   Future<Void> poll(Runnable onAnswer) {
+    if (quorum.hasReassignments() && !hadReassignments) {
+      poll.hurry();
+    }
+    hadReassignments = quorum.hasReassignments();
     long pauseMs = Math.min(MAX_PAUSE_MS, Math.max(Poll.QUICK_MS, partitions * MS_PER_PARTITION));
     return poll.every(
         pauseMs,
@@ -82,7 +89,28 @@ final class PolledMetadata {
 
   /** The topics come first, because that request leaves a broker that is silent. */
   private Future<?> read() {
-    return source.read(parts -> parts.calls().cluster().allTopics()).compose(this::readBrokers);
+    return source
+        .read(parts -> parts.calls().cluster().allTopics())
+        .compose(layouts -> maybeReadReassignments(layouts).map(layouts))
+        .compose(this::readBrokers);
+  }
+
+  /** Without its reassignment, a new replica would look like a replica that has fallen behind. */
+  private Future<Void> maybeReadReassignments(Map<String, TopicLayout> layouts) {
+    return layouts.values().stream().anyMatch(this::hasNewReplicas)
+        ? quorum
+            .readReassignmentsNow()
+            .timeout(Poll.OVERDUE_MS, TimeUnit.MILLISECONDS)
+            .otherwiseEmpty()
+        : Future.succeededFuture();
+  }
+
+  private boolean hasNewReplicas(TopicLayout layout) {
+    TopicImage known = topics.byName().get(layout.name());
+    List<PartitionImage> before = known == null ? List.of() : known.partitions();
+    return IntStream.range(0, Math.min(before.size(), layout.partitions().size()))
+        .anyMatch(
+            i -> !before.get(i).replicas().containsAll(layout.partitions().get(i).replicas()));
   }
 
   private Future<Void> readBrokers(Map<String, TopicLayout> layouts) {

@@ -71,6 +71,17 @@ final class PolledQuorum {
         .compose(done -> pollReassignments());
   }
 
+  /** A request in flight may have been answered before a reassignment began. */
+  Future<Void> readReassignmentsNow() {
+    return pollReassignments()
+        .andThen(earlier -> reassignmentsPoll.hurry())
+        .compose(earlier -> pollReassignments());
+  }
+
+  boolean hasReassignments() {
+    return !reassignments.isEmpty();
+  }
+
   /** Without a controller, a broker would hold the request, and all requests behind it. */
   private Future<Void> pollReassignments() {
     if (poll.gap().filter(gap -> gap.kind() != Gap.Kind.UNSUPPORTED).isPresent()) {

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * A cluster of scripted nodes with the ids 1, 2, 3 … on 127.0.0.1. It answers ApiVersions and
@@ -108,6 +109,7 @@ public final class ScriptedCluster {
   private final Set<Integer> sendingAway = new HashSet<>();
   private final Set<Integer> silent = new HashSet<>();
   private final Set<Integer> fenced = new HashSet<>();
+  private final Set<Integer> addedReplicas = new HashSet<>();
   private int controllerId = 1;
   private long topicsCreated;
 
@@ -226,6 +228,11 @@ public final class ScriptedCluster {
     leaders.set(partition.partition(), new Leader(nodeId, epoch + 1));
   }
 
+  /** Every partition gets a further replica, which is not in sync. */
+  public synchronized void addReplica(int nodeId) {
+    addedReplicas.add(nodeId);
+  }
+
   // ---- Requests
 
   /** The requests of one API, in their order. */
@@ -325,7 +332,7 @@ public final class ScriptedCluster {
                   .errorCode(error.code())
                   .leaderId(leader.nodeId)
                   .leaderEpoch(version >= 7 ? leader.epoch : -1)
-                  .replicaNodes(replicas)
+                  .replicaNodes(Stream.concat(replicas.stream(), addedReplicas.stream()).toList())
                   .isrNodes(replicas));
     }
     return answer.topicId(version >= 10 ? topic.id : new UUID(0, 0));

@@ -218,6 +218,32 @@ class PolledClusterTest {
     assertEquals(List.of(), events());
   }
 
+  @Test
+  void replicaThatIsBeingAddedIsNotOutOfSync() throws Exception {
+    kafka.brokers.offer(ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, 0);
+    kafka.watch();
+
+    kafka.reassign();
+    kafka.pass(2);
+
+    assertEquals(List.of(4), addingReplicas());
+  }
+
+  @Test
+  void earlierReassignmentIsShownWithoutAPause() throws Exception {
+    kafka.brokers.offer(ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, 0);
+    kafka.reassign();
+
+    kafka.watch();
+    kafka.leap(0);
+
+    assertEquals(List.of(4), addingReplicas());
+  }
+
+  private List<Integer> addingReplicas() throws Exception {
+    return kafka.get(cluster::image).topic("t0").orElseThrow().partitions().get(0).addingReplicas();
+  }
+
   private Optional<LeaderReports.LogState> log() throws Exception {
     return kafka.get(() -> new LeaderReports(cluster).log(ON_BROKER_3));
   }

@@ -76,6 +76,25 @@ class PolledLagTest {
   }
 
   @Test
+  void ageBetweenTwoKnownRecordsIsMarkedAsAnEstimate() throws Exception {
+    start(1);
+    kafka.watch();
+    for (int poll = 0; poll < 125; poll++) { // The first log ends are forgotten.
+      lag();
+      kafka.end.addAndGet(10);
+      kafka.leap(2);
+    }
+    assertTrue(lag().exact());
+
+    kafka.committed = 105;
+    kafka.leap(2);
+
+    assertTrue(lag().knowsAge());
+    assertFalse(lag().exact());
+    assertFalse(lag().partitions().get(new TopicPartition("t0", 0)).exact());
+  }
+
+  @Test
   void lagIsUnknownWhileAPartitionHasNoLeader() throws Exception {
     start(1);
     kafka.watch();

@@ -22,6 +22,9 @@ import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
+import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
+import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.gofka.protocol.message.ListTransactionsResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
@@ -66,6 +69,7 @@ final class ScriptedKafka implements Clock {
   private final Gofka client;
   private final int topics;
   private final int groups;
+  private volatile List<OngoingTopicReassignment> reassignments = List.of();
 
   ScriptedKafka(int topics, int groups) throws Exception {
     this.topics = topics;
@@ -100,6 +104,14 @@ final class ScriptedKafka implements Clock {
   void offerTransactions() {
     brokers.offer(ApiKey.DESCRIBE_PRODUCERS, 0, 0);
     brokers.offer(ApiKey.LIST_TRANSACTIONS, 0, 0);
+  }
+
+  /** A reassignment adds broker 4 to {@code t0-0}. A test must offer the API. */
+  void reassign() {
+    var moving =
+        new OngoingPartitionReassignment().replicas(List.of(1, 2, 3, 4)).addingReplicas(List.of(4));
+    reassignments = List.of(new OngoingTopicReassignment().name("t0").partitions(List.of(moving)));
+    brokers.addReplica(4);
   }
 
   /** Opens a page, and waits for the first answers. */
@@ -174,6 +186,8 @@ final class ScriptedKafka implements Clock {
       case OFFSET_FETCH -> committed((OffsetFetchRequest) asked.request());
       case DESCRIBE_CONFIGS -> settings((DescribeConfigsRequest) asked.request(), error);
       case DESCRIBE_LOG_DIRS -> directories().errorCode(error);
+      case LIST_PARTITION_REASSIGNMENTS ->
+          new ListPartitionReassignmentsResponse().topics(reassignments);
       case DESCRIBE_QUORUM -> quorum();
       case DESCRIBE_CLUSTER -> new DescribeClusterResponse();
       case DESCRIBE_PRODUCERS -> new DescribeProducersResponse();

@@ -84,7 +84,11 @@ public record GroupLag(
       long end,
       long records,
       long behindMs,
-      boolean exact) {}
+      boolean exact) {
+    PartitionLag asEstimate() {
+      return new PartitionLag(offset, committedMs, start, end, records, behindMs, false);
+    }
+  }
 
   public GroupLag {
     partitions = Collections.unmodifiableSortedMap(new TreeMap<>(partitions));

@@ -159,6 +159,11 @@ final class GroupPosition {
         : writtenThenMs;
   }
 
+  /** Whether the record that waits was neither read nor seen to arrive. */
+  boolean isEstimated() {
+    return waiting != UNKNOWN && writtenMs == UNKNOWN;
+  }
+
   /** Whether the leader has to be asked for the record at {@link #waiting}. */
   boolean mustAsk() {
     return mustAsk;

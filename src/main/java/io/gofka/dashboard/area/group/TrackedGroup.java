@@ -101,7 +101,8 @@ final class TrackedGroup {
         exact = false; // There is no leader that could tell.
         continue;
       }
-      lags.put(partition, one);
+      // A node soon corrects a time between two known records, but a user without Read never can.
+      lags.put(partition, polled && position.isEstimated() ? one.asEstimate() : one);
       exact &= one.exact();
       records += one.records();
       behindMs = Math.max(behindMs, one.behindMs());
@@ -127,7 +128,7 @@ final class TrackedGroup {
                 behindMs,
                 history.steadyMs(behindMs),
                 rate.perSecond(),
-                exact,
+                exact && lags.values().stream().allMatch(PartitionLag::exact),
                 trend(told, behindMs),
                 GroupTrouble.of(name, report, arrivedMs, nowMs),
                 lags,

@@ -181,7 +181,7 @@ class TieredRestoreIT {
     assertPrints(
         0,
         "configs set topic clicks remote.storage.enable=false remote.log.delete.on.disable=true",
-        "deletes the records that are only in the bucket: \\d+ of 100 records");
+        "deletes the records that are only in the bucket: \\d+ of 100 offsets");
     assertPrints(1, "tiered restore clicks", "'clicks' has 2 folders");
 
     assertPrints(

@@ -42,7 +42,7 @@ record RetentionPreview(
   record Expiry(String topic, Limit limit, long value, long deleted, long total) {
     String amount() {
       return limit == Limit.TIME
-          ? Counts.text(deleted) + " of " + Counts.of(total, "record")
+          ? Counts.text(deleted) + " of " + Counts.of(total, "offset")
           : Bytes.text(deleted) + " of " + Bytes.text(total);
     }
   }

@@ -58,17 +58,19 @@ public record Loss(
     if (counted.records() == 0 && counted.uncounted() > 0) {
       return "can delete " + risk.lost() + "; " + unknown;
     }
-    String among = " of " + Counts.of(counted.total(), "record");
-    String some = Counts.text(counted.records()) + among;
+    String some = Counts.text(counted.records()) + " of " + Counts.of(counted.total(), "offset");
     String effect =
         switch (risk) {
-          case COMPACTION -> "keeps only the last record of each key, out" + among;
+          case COMPACTION ->
+              "keeps only the last record of each key, out of " + Counts.recordsIn(counted.total());
           case END_OF_TIERING -> "deletes the records that are only in the bucket: " + some;
-          case SHORTER_LOCAL_RETENTION -> "leaves up to " + some + " only in the bucket";
+          case SHORTER_LOCAL_RETENTION ->
+              "leaves the records at up to " + some + " only in the bucket";
           default ->
               counted.records() == 0
                   ? "deletes no record now"
-                  : (risk == TopicRisk.SMALLER_RETENTION ? "deletes about " : "deletes up to ")
+                  : "deletes the records at "
+                      + (risk == TopicRisk.SMALLER_RETENTION ? "about " : "up to ")
                       + some;
         };
     return counted.uncounted() == 0 ? effect : effect + "; " + unknown;

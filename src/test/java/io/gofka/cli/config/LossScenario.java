@@ -73,19 +73,19 @@ public abstract class LossScenario {
     fill("logs", "");
     assertEquals("", gofka("configs set topic logs retention.ms=8d segment.ms=1d").err.toString());
     assertEquals(
-        "Warning: Topic logs: retention.ms becomes 1 hour 30 minutes, which deletes up to 3 of 4 records.",
+        "Warning: Topic logs: retention.ms becomes 1 hour 30 minutes, which deletes the records at up to 3 of 4 offsets.",
         gofka("configs set topic logs retention.ms=90m").err.toString().strip());
     var calls = gofka("configs --alter --topic logs --add-config retention.bytes=1 --json");
     assertEquals(
-        "Topic logs: retention.bytes becomes 1 byte, which deletes about 4 of 4 records.",
+        "Topic logs: retention.bytes becomes 1 byte, which deletes the records at about 4 of 4 offsets.",
         new JsonObject(calls.err.toString()).getJsonObject("warning").getString("message"));
     assertEquals(List.of("settings"), List.copyOf(new JsonObject("" + calls.out).fieldNames()));
     assertHas(
-        "keeps only the last record of each key, out of 4 records",
+        "keeps only the last record of each key, out of up to 4 records",
         gofka("configs set topic logs cleanup.policy=compact").err);
     awaitValue("logs", "cleanup.policy", "compact");
     assertHas(
-        "cleanup.policy begins to delete with a retention.ms of 1 hour 30 minutes, which deletes up to 3 of 4",
+        "cleanup.policy begins to delete with a retention.ms of 1 hour 30 minutes, which deletes the records at up to 3 of 4",
         gofka("configs unset topic logs cleanup.policy").err);
   }
 
@@ -97,7 +97,9 @@ public abstract class LossScenario {
     assertEquals("", gofka("configs unset topic short retention.ms").err.toString());
 
     String warned = gofka("configs set broker all log.retention.ms=1d").err.toString();
-    assertHas("Topic inherits: retention.ms becomes 1 day, which deletes up to 3 of 4", warned);
+    assertHas(
+        "Topic inherits: retention.ms becomes 1 day, which deletes the records at up to 3 of 4",
+        warned);
     assertEquals(-1, warned.indexOf("Topic own"), warned);
     awaitValue("inherits", "retention.ms", "86400000");
     assertHas("becomes 1 day, which deletes", gofka("configs unset topic own retention.ms").err);
@@ -147,7 +149,9 @@ public abstract class LossScenario {
             files.resolve("cluster.yaml"),
             "owns: {topics: [dropped]}\ntopics: {planned: {settings: {retention.ms: 6m}}}");
     var plan = gofka("apply " + file + " --delete --dry-run").out;
-    assertHas("WARNING: retention.ms becomes 6 minutes, which deletes up to 3 of 4 records", plan);
+    assertHas(
+        "WARNING: retention.ms becomes 6 minutes, which deletes the records at up to 3 of 4 offsets",
+        plan);
     assertHas("WARNING: deletes all records of the topic: 2 partitions with up to 4 records", plan);
     assertHas(
         "Deletes up to 3 records of planned. It keeps the last 6 minutes.",

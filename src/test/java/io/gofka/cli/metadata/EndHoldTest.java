@@ -62,7 +62,7 @@ class EndHoldTest {
     assertEquals(JsonArray.of(), preview.getJsonArray("unchecked"));
     assertTrue(
         shown.matches(
-            "(?s).*removed users.*large +retention.bytes=1 +73 B of 74 B.*old +retention.ms=86400000 +2 of 3 records.*each key in keys\\..*has ended.*"),
+            "(?s).*removed users.*large +retention.bytes=1 +73 B of 74 B.*old +retention.ms=86400000 +2 of 3 offsets.*each key in keys\\..*has ended.*"),
         shown);
     var old = List.of(new TopicPartition("old", 0), new TopicPartition("old", 1));
     try (var consumer = KafkaClients.consumer("" + node.address(), Map.of())) {

@@ -115,7 +115,8 @@ class GroupPagesIT {
     BROWSER.open(page + "/topics/mail");
     BROWSER.type("Keep records for", "1 ms");
     BROWSER.press(Keys.TAB);
-    BROWSER.see("retention.ms becomes 1 millisecond, which deletes up to 1 of 1 record.");
+    BROWSER.see(
+        "retention.ms becomes 1 millisecond, which deletes the records at up to 1 of 1 offset.");
     BROWSER.type("Keep records for", "3 days");
     BROWSER.press(Keys.TAB);
     BROWSER.see("retention.ms becomes 3 days, which deletes no record now.");

@@ -198,7 +198,7 @@ public final class AdminCalls {
   }
 
   /** The same; empty when it isn't there. */
-  Future<Optional<TopicLayout>> existing(String name) {
+  public Future<Optional<TopicLayout>> existing(String name) {
     return cluster
         .refresh(name)
         .map(Optional::of)

@@ -101,7 +101,7 @@ final class GroupReports {
         .map(log -> Math.max(0, log.end() - offset));
   }
 
-  private static Map<String, Member> members(GroupDetails group, String protocol) {
+  private Map<String, Member> members(GroupDetails group, String protocol) {
     GroupDetails.Assignment none = GroupDetails.Assignment.of(Set.of());
     boolean reads = readsPartitions(group, protocol);
     Map<String, Member> members = new TreeMap<>();
@@ -123,14 +123,17 @@ final class GroupReports {
     return members;
   }
 
-  private static Map<String, List<Integer>> byTopic(GroupDetails.Assignment assignment) {
+  /** A task of Streams names its partition in each input topic, also in a smaller topic. */
+  private Map<String, List<Integer>> byTopic(GroupDetails.Assignment assignment) {
     Map<String, List<Integer>> numbers = new TreeMap<>();
-    assignment.partitions().forEach(it -> add(numbers, it.topic(), it.partition()));
+    assignment.partitions().stream()
+        .filter(it -> leaders.exists(new TopicPartition(it.topic(), it.partition())))
+        .forEach(it -> add(numbers, it.topic(), it.partition()));
     numbers.values().forEach(Collections::sort);
     return numbers;
   }
 
-  private static String line(GroupDetails group, GroupDetails.Assignment assignment) {
+  private String line(GroupDetails group, GroupDetails.Assignment assignment) {
     if (group.type() != GroupDetails.Type.STREAMS) {
       return Member.line(byTopic(assignment));
     }

@@ -14,7 +14,9 @@ import io.gofka.tools.lag.GroupSample.Offsets;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Asks a cluster for what a {@link LagWatch} needs, and skips records. Any thread may call it. */
@@ -61,6 +63,20 @@ public final class LagAdmin {
     return group;
   }
 
+  /** A task of Streams names its partition in each input topic, also in a smaller topic. */
+  private Future<?> removeMissing(Set<TopicPartition> assigned) {
+    List<String> topics = assigned.stream().map(TopicPartition::topic).distinct().toList();
+    return Future.all(topics.stream().map(topic -> removeMissing(assigned, topic)).toList());
+  }
+
+  private Future<?> removeMissing(Set<TopicPartition> assigned, String topic) {
+    return parts
+        .calls()
+        .existing(topic)
+        .map(found -> found.map(layout -> layout.partitions().size()).orElse(0))
+        .map(count -> assigned.removeIf(it -> it.topic().equals(topic) && it.partition() >= count));
+  }
+
   private Future<GroupSample> sample(GroupDetails group, Consumer<Fault> skipped) {
     Map<TopicPartition, String> owners = new HashMap<>();
     for (GroupDetails.Member member : group.members()) {
@@ -73,9 +89,12 @@ public final class LagAdmin {
                       new TopicPartition(it.topic(), it.partition()),
                       member.instanceId().orElse(member.id())));
     }
-    return parts
-        .lags()
-        .committed(group.name())
+    Future<?> checked =
+        group.type() == GroupDetails.Type.STREAMS
+            ? removeMissing(owners.keySet())
+            : Future.succeededFuture();
+    return checked
+        .compose(done -> parts.lags().committed(group.name()))
         .compose(
             found -> {
               Map<TopicPartition, Long> committed = new HashMap<>();

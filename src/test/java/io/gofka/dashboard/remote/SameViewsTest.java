@@ -5,11 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.standalone.StandaloneVerticle;
+import io.gofka.protocol.message.JoinGroupRequest;
+import io.gofka.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
+import io.gofka.protocol.message.JoinGroupResponse;
+import io.gofka.protocol.message.StreamsGroupHeartbeatRequest;
+import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.Subtopology;
+import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.Topology;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse;
+import io.gofka.protocol.message.SyncGroupRequest;
+import io.gofka.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
+import io.gofka.protocol.message.SyncGroupResponse;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Visitor;
+import io.gofka.tools.lag.LagAdmin;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -17,9 +29,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +47,8 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,6 +64,7 @@ class SameViewsTest {
           .with("kafka.offsets.topic.num.partitions", 1)
           .with("kafka.transaction.state.log.num.partitions", 1)
           .with("kafka.share.coordinator.state.topic.num.partitions", 1)
+          .with("kafka.group.streams.initial.rebalance.delay.ms", 0)
           .with("kafka.group.initial.rebalance.delay.ms", 0);
 
   private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -57,29 +74,23 @@ class SameViewsTest {
 
   /** For each view, the fields that only a node knows, or that depend on the moment. */
   private static final Map<String, String> VIEWS =
-      Map.of(
-          "now",
-          "traffic|in|out|events|behindMs",
+      Map.ofEntries(
+          Map.entry("now", "traffic|in|out|events|behindMs"),
           // A single node doesn't register as a controller, and its page doesn't measure a disk in
           // memory.
-          "nodes",
-          "connections|heapMax|heapUsed|requests|startedAt|controller|diskFree|diskSize|rest",
-          "topics",
-          "",
-          "topic?topic=orders",
-          "writers",
-          "transactions",
-          "began|wrote|client",
-          "groups",
-          "line",
-          "group?group=classic",
-          OF_GROUPS,
-          "group?group=consumer",
-          OF_GROUPS,
-          "group?group=share",
-          OF_GROUPS,
-          "group?group=idle",
-          OF_GROUPS);
+          Map.entry(
+              "nodes",
+              "connections|heapMax|heapUsed|requests|startedAt|controller|diskFree|diskSize|rest"),
+          Map.entry("topics", ""),
+          Map.entry("topic?topic=orders", "writers"),
+          Map.entry("transactions", "began|wrote|client"),
+          Map.entry("groups", "line"),
+          Map.entry("group?group=classic", OF_GROUPS),
+          Map.entry("group?group=consumer", OF_GROUPS),
+          Map.entry("group?group=share", OF_GROUPS),
+          Map.entry("group?group=streams", OF_GROUPS),
+          Map.entry("group?group=connect", OF_GROUPS),
+          Map.entry("group?group=idle", OF_GROUPS));
 
   private final Visitor visitor = new Visitor(Optional.empty());
 
@@ -108,6 +119,9 @@ class SameViewsTest {
             share.poll(Duration.ofMillis(50));
             return NODE.admin().listGroups().all().get().size() == 4;
           });
+      joinAsStreams();
+      joinAsConnectWorker();
+      setDefaultQuota();
       var polling =
           new StandaloneVerticle(
               vertx, new StandaloneVerticle.Settings(client, client, Optional.empty(), 0, false));
@@ -117,6 +131,15 @@ class SameViewsTest {
       keepViewsOpen(sockets, polling.url());
 
       VIEWS.forEach((view, excepted) -> awaitSame(polling.url(), view, excepted));
+      Await.until(
+          () -> "the quota is shown: " + fields(polling.url(), "security"),
+          () ->
+              Double.valueOf(1e9)
+                  .equals(
+                      fields(polling.url(), "security")
+                          .get("/quotas/0/limits/producer_byte_rate")));
+      var sample = new LagAdmin(client).sample("streams").await().atMost(Hang.LIMIT);
+      assertEquals(0, sample.value().unmeasured());
       Hang.await(sockets.close());
     } finally {
       Hang.await(vertx.close());
@@ -155,6 +178,58 @@ class SameViewsTest {
           return consumer.assignment().size() == 2;
         });
     consumer.commitSync(Map.of(FIRST, new OffsetAndMetadata(offset)));
+  }
+
+  /** The task 0_1 has no partition of {@code prices}. */
+  private static void joinAsStreams() throws Exception {
+    var merged = new Subtopology().subtopologyId("0").sourceTopics(List.of("orders", "prices"));
+    var join =
+        new StreamsGroupHeartbeatRequest()
+            .groupId("streams")
+            .memberId("m")
+            .processId("process")
+            .rebalanceTimeoutMs(900_000)
+            .topology(new Topology().subtopologies(List.of(merged)))
+            .activeTasks(List.of())
+            .standbyTasks(List.of())
+            .warmupTasks(List.of());
+    assertEquals(0, NODE.ask(join, StreamsGroupHeartbeatResponse::read).errorCode());
+  }
+
+  private static void joinAsConnectWorker() throws Exception {
+    var join =
+        new JoinGroupRequest()
+            .groupId("connect")
+            .groupInstanceId("worker")
+            .sessionTimeoutMs(900_000)
+            .rebalanceTimeoutMs(900_000)
+            .protocolType("connect")
+            .protocols(List.of(new JoinGroupRequestProtocol().name("sessioned")));
+    JoinGroupResponse joined = NODE.ask(join, JoinGroupResponse::read);
+    // A worker's assignment begins with a version, an error code and the leader's name.
+    byte[] bytes = "\0\2\0\0\0\6worker".getBytes(StandardCharsets.US_ASCII);
+    var assignment =
+        new SyncGroupRequestAssignment()
+            .memberId(joined.memberId())
+            .assignment(Unpooled.wrappedBuffer(bytes));
+    var sync =
+        new SyncGroupRequest()
+            .groupId("connect")
+            .memberId(joined.memberId())
+            .generationId(joined.generationId())
+            .protocolType("connect")
+            .protocolName("sessioned")
+            .assignments(List.of(assignment));
+    assertEquals(0, NODE.ask(sync, SyncGroupResponse::read).errorCode());
+  }
+
+  private static void setDefaultQuota() throws Exception {
+    var everyUser = new ClientQuotaEntity(Collections.singletonMap("user", null));
+    var limit = new ClientQuotaAlteration.Op("producer_byte_rate", 1e9);
+    NODE.admin()
+        .alterClientQuotas(List.of(new ClientQuotaAlteration(everyUser, List.of(limit))))
+        .all()
+        .get();
   }
 
   private static String ownPage() {

@@ -21,6 +21,11 @@ function isExplained(group) {
   return standstills.includes(cause) || (lags(group) && [...warnings, ...harmless].includes(cause));
 }
 
+const standstillWords = { stuck_partition: 'stuck', no_commits: 'stands still', open_transaction: 'held back' };
+
+/** For the row of the open group. The other groups aren't watched, so their rows name no cause. */
+export const standstillWord = group => (isExplained(group) ? standstillWords[group.why.cause] : undefined);
+
 export function headline(group) {
   const { why } = group;
   if (isExplained(group)) {

@@ -56,9 +56,9 @@ export function sentence(group) {
     case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${waiting(group)} for its next member.`]
       : [`${name} has no members.`, 'It has read everything so far.'];
     case 'rebalancing': return [`${name} shares its partitions anew.`, 'Its members go on reading when that is done.'];
-    case 'falling behind': return [`${behind} and losing ground.`, reads && `${reads}.`];
+    case 'falling behind': return [`${behind} and losing ground.`, ''];
     case 'catching up': return [`${behind} and catching up.`, reads && `${reads}, more than arrive.`];
-    case 'behind': return [`${behind}.`, reads && `${reads}.`];
+    case 'behind': return [`${behind}.`, ''];
     default: return group.records && group.behind >= 1 ? [`${behind} and keeps up.`, reads ? `${reads}, as many as arrive.` : ''] : [`${name} keeps up.`, reads ? `${reads}, as many as arrive.` : 'There is nothing left to read.'];
   }
 }

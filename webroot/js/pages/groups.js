@@ -8,7 +8,7 @@ import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
 import { gap } from '../gaps.js';
 import { axis, brief, late, reachOf, spark, stretch } from '../lag.js';
-import { advice, headline } from '../lag-cause.js';
+import { advice, headline, standstillWord } from '../lag-cause.js';
 import { empty, gapNotes, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
@@ -112,7 +112,12 @@ export function open(main, place) {
 
   const column = (key, name, kind = '') => html`<th class=${kind} aria-sort=${(query.sort ?? '') === key ? (key === 'name' ? 'ascending' : 'descending') : nothing}><a href=${address({ sort: key, page: '' })}>${name}</a></th>`;
 
-  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td class="clip" title=${one.name}><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${one.unread ? stateWord('warn', one.unread) : stateWord(one.level, one.words)}</td>
+  function stateOf(one) {
+    const trouble = one.unread || (one.name === group?.group && standstillWord(group));
+    return trouble ? stateWord('warn', trouble) : stateWord(one.level, one.words);
+  }
+
+  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td class="clip" title=${one.name}><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${stateOf(one)}</td>
     <td class="num">${count(one.members)}</td><td class="num t">${late(one)}</td><td class="ax">${stretch(one.level === 'warn' ? 'warn' : one.members ? 'ok' : 'info', one.behind)}</td>
     <td class="num">${one.records === undefined ? '–' : short(one.records)}</td><td>${spark(one.line)}</td></tr>`;
 

@@ -109,6 +109,8 @@ final class SendBack implements Callable<Integer> {
           "Also send letters that may have gone back before, which can make duplicates: none, unknown or all. Default: none.")
   private String repeat = "none";
 
+  private boolean missesPartitions;
+
   @Override
   public Integer call() {
     Place start = Place.of(connection.position("--from", from));
@@ -136,7 +138,7 @@ final class SendBack implements Callable<Integer> {
           if (plan.count(Outcome.READY) == 0) {
             printTable(plan);
             connection.print(
-                plan.leftBehind() == 0
+                plan.leftBehind() == 0 && !missesPartitions
                     ? "No dead letter is left to send back."
                     : PlanOptions.UNCHANGED,
                 plan.json());
@@ -165,6 +167,7 @@ final class SendBack implements Callable<Integer> {
             .toList();
     var reachable = connection.awaitKnown(Tools.of(kafka).topics().writtenRanges(chosen));
     List<TopicPartition> online = List.copyOf(reachable.ends().keySet());
+    missesPartitions = online.size() < chosen.size();
     var reader = ClientParts.of(kafka).reader();
     var ranges =
         new OffsetRanges(
@@ -258,6 +261,14 @@ final class SendBack implements Callable<Integer> {
 
   /** A script may delete the letters after a success. */
   private int exitCode(LetterReport report) {
+    if (missesPartitions) {
+      return connection.fail(
+          new CommandError(
+              "NOT_SENT",
+              "Not all partitions of "
+                  + topic
+                  + " were read. Run the command again when they are back."));
+    }
     return report.leftBehind() == 0
         ? 0
         : connection.fail(

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <pre>
  * gofka topics lone
  *   usually: 0 lone: 2 partitions, 4 offsets
- *   offline, frozen: 0 at least 2 records ... lone-1
+ *   offline, frozen: 0 at least 2 offsets ... lone-1
  * DELETE /topics/page-deleted
  *   usually: 200
  * gofka version

@@ -137,7 +137,11 @@ class CommandLineIT {
 
       assertTrue(run.err().matches("(?s).*schema id \\d+, but the target's registry.*"), run.all());
       assertTrue(
-          run.out().endsWith("1 record copied from %s to %s.\n".formatted(from, to)), run.all());
+          run.out()
+              .endsWith(
+                  "1 record copied from %s to %s at %s.\n"
+                      .formatted(from, to, FIXTURE.bootstrap())),
+          run.all());
       assertArrayEquals(all(from).get(0).value(), all(to).get(0).value());
     } finally {
       emptyRegistry.stop(0);

@@ -75,7 +75,8 @@ final class CopyRun {
 
   static GofkaException exists(String topic) {
     return new GofkaException.Refused(
-        "There is a topic '%s' already. To add the records to it, give --append".formatted(topic),
+        "The target '%s' exists already. Name another target, or give --append to add the records to it"
+            .formatted(topic),
         ErrorCode.TOPIC_ALREADY_EXISTS.toString());
   }
 

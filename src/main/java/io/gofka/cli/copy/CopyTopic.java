@@ -174,6 +174,7 @@ public final class CopyTopic implements Callable<Integer> {
     CopyRun.Target plan =
         append ? existing(topic, target, name) : created(source, topic, target, name);
     warn(plan);
+    String shownName = isElsewhere() ? name + " at " + there.addresses().get(0) : name;
     JsonObject result = JsonObject.of("source", topic.name(), "target", name);
     if (dryRun) {
       Map<String, Object> all = new TreeMap<>(plan.settings().first());
@@ -185,7 +186,7 @@ public final class CopyTopic implements Callable<Integer> {
                       Counts.of(range.offsetCount(), "record"),
                       topic.name(),
                       append ? "" : "the new topic ",
-                      name));
+                      shownName));
       all.forEach((setting, value) -> text.append("  %s=%s\n".formatted(setting, value)));
       connection.print(
           text + PlanOptions.UNCHANGED,
@@ -194,7 +195,7 @@ public final class CopyTopic implements Callable<Integer> {
     }
     long copied = new CopyRun(there, target, plan).copy(range, check(source, target));
     connection.print(
-        "%s copied from %s to %s.".formatted(Counts.of(copied, "record"), topic.name(), name),
+        "%s copied from %s to %s.".formatted(Counts.of(copied, "record"), topic.name(), shownName),
         result.put("copied", copied));
     return 0;
   }

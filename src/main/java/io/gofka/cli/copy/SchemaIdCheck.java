@@ -17,6 +17,8 @@ import java.util.function.Function;
 record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
   static final String OPTION = "--unchecked-schemas";
 
+  private static final String NO_REGISTRY =
+      "the target's registry can't be asked. %s Save its URL in the target's profile, with 'gofka profiles add' and --registry.";
   private static final String OTHER_SCHEMA =
       "the target's registry lacks that id, or has another schema for it. To encode the records"
           + " anew, register the schema there, and pipe consume into produce.";
@@ -49,13 +51,14 @@ record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
           record,
           part,
           original.get(),
-          "the source's registry can't be asked. " + trouble(source).get());
+          "the source's registry can't be asked. "
+              + RegistryOptions.explain(trouble(source).get()));
     }
     prepare(target, record);
     if (!json.equals(reading.apply(target).flatMap(SchemaText::json))) {
       String why =
           trouble(target)
-              .map(cause -> "the target's registry can't be asked. " + cause)
+              .map(cause -> NO_REGISTRY.formatted(cause.getMessage()))
               .orElse(OTHER_SCHEMA);
       throw refusal(record, part, original.get(), why);
     }
@@ -67,8 +70,8 @@ record SchemaIdCheck(RecordDecoder source, RecordDecoder target) {
     }
   }
 
-  private static Optional<String> trouble(RecordDecoder decoder) {
-    return decoder.schemas().flatMap(RecordSchemas::trouble).map(RegistryOptions::explain);
+  private static Optional<Throwable> trouble(RecordDecoder decoder) {
+    return decoder.schemas().flatMap(RecordSchemas::trouble);
   }
 
   private static GofkaException refusal(

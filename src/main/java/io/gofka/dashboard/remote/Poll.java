@@ -73,10 +73,13 @@ final class Poll {
     gap = Optional.of(Gap.PENDING);
   }
 
+  boolean isUnansweredFor(long ms) {
+    return !running.isComplete() && clock.nowMs() - begunMs >= ms;
+  }
+
   /** Empty while the last answer is current. */
   Optional<Gap> gap() {
-    boolean overdue = !running.isComplete() && clock.nowMs() - begunMs >= OVERDUE_MS;
-    return overdue && gap.filter(it -> it.kind() == Gap.Kind.FAILED).isEmpty()
+    return isUnansweredFor(OVERDUE_MS) && gap.filter(it -> it.kind() == Gap.Kind.FAILED).isEmpty()
         ? Optional.of(
             new Gap(
                 Gap.Kind.FAILED,

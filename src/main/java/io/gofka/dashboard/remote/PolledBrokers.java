@@ -144,7 +144,10 @@ final class PolledBrokers {
     if (!begun) {
       return Optional.of(Gap.PENDING);
     }
-    return Gaps.ofAll(ofBrokers)
-        .or(() -> reached().findAny().isEmpty() ? NONE_ANSWERS : Optional.empty());
+    return Gaps.ofAll(ofBrokers).or(this::outage);
+  }
+
+  Optional<Gap> outage() {
+    return begun && reached().findAny().isEmpty() ? NONE_ANSWERS : Optional.empty();
   }
 }

@@ -43,6 +43,7 @@ public final class PolledCluster implements Cluster {
   static final long LINGER_MS = 10_000;
 
   private static final long TICK_MS = 250;
+  private static final long OUTAGE_MS = 1_000;
   private static final long REFRESH_WAIT_MS = 5_000;
   private static final Gap INTERNALS =
       new Gap(Gap.Kind.UNSUPPORTED, "Brokers don't tell this to clients.");
@@ -237,7 +238,7 @@ public final class PolledCluster implements Cluster {
   @Override
   public Optional<Gap> gap(Gap.Part part) {
     return switch (part) {
-      case METADATA -> metadata.state().gap();
+      case METADATA -> metadata.state().gap().or(this::outage);
       case QUORUM -> quorum.state().gap();
       case OFFSETS -> brokers.offsetsGap();
       case RATES -> brokers.ratesGap();
@@ -250,6 +251,11 @@ public final class PolledCluster implements Cluster {
       case QUOTAS -> access.quotas().state().gap();
       case INTERNALS -> Optional.of(INTERNALS);
     };
+  }
+
+  /** The client repeats a request for metadata, while the other polls fail at once. */
+  private Optional<Gap> outage() {
+    return metadata.state().isUnansweredFor(OUTAGE_MS) ? brokers.outage() : Optional.empty();
   }
 
   /**

@@ -165,6 +165,19 @@ class PolledClusterTest {
   }
 
   @Test
+  void metadataIsOutdatedSoonAfterAllOtherPollsHaveFailed() throws Exception {
+    kafka.brokers.offerOnly(List.of(ApiKey.API_VERSIONS, ApiKey.METADATA));
+    kafka.watch();
+    assertEquals(Optional.empty(), gap(Part.METADATA));
+
+    List.of(1, 2, 3).forEach(kafka.brokers::silence);
+    kafka.jump(Poll.QUICK_MS);
+    kafka.jump(1_000);
+
+    assertGap(Kind.FAILED, Part.METADATA, "No broker answers");
+  }
+
+  @Test
   void nothingIsAskedOrKnownWhileNobodyLooks() throws Exception {
     kafka.watch();
     kafka.run(() -> cluster.watched(false));

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
@@ -29,7 +30,8 @@ record TopicRow(
     int busiest,
     double busiestPerSecond,
     boolean hasSize,
-    boolean hasRate) {
+    boolean hasRate,
+    boolean hasHealth) {
   /** From so many times the mean on, a partition takes more than its share. */
   static final double SKEWED = 1.3;
 
@@ -68,11 +70,18 @@ record TopicRow(
         busiest,
         most,
         cluster.knowsSizes(topic.name()),
-        cluster.knowsRates(topic.name()));
+        cluster.knowsRates(topic.name()),
+        cluster.gap(Gap.Part.METADATA).isEmpty());
   }
 
-  /** Removes the fields of this topic, or of a partition of it, that would be a false zero. */
+  /**
+   * Removes the fields of this topic, or of a partition of it, that would be a false zero or a
+   * false health.
+   */
   JsonObject withoutUnknown(JsonObject shown) {
+    if (!hasHealth && shown.containsKey("words")) {
+      shown.put("level", "info").put("words", "unknown");
+    }
     if (!hasSize) {
       shown.remove("size");
       shown.remove("bars");

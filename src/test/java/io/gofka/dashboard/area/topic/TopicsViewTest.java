@@ -118,9 +118,10 @@ class TopicsViewTest {
     JsonObject told = shown("").getJsonObject("rows").getJsonObject("orders");
     assertEquals(5_000, told.getLong("keptMs"));
 
-    List.of(Gap.Part.SIZES, Gap.Part.RATES, Gap.Part.SETTINGS)
+    List.of(Gap.Part.SIZES, Gap.Part.RATES, Gap.Part.SETTINGS, Gap.Part.METADATA)
         .forEach(part -> cluster.gaps.put(part, Gap.PENDING));
     JsonObject untold = shown("").getJsonObject("rows").getJsonObject("orders");
+    assertEquals("unknown", untold.getString("words"));
     assertEquals(
         List.of("bars", "byKey", "keptMs", "rate", "size"),
         told.fieldNames().stream().filter(name -> !untold.containsKey(name)).sorted().toList());

@@ -187,7 +187,7 @@ public final class ProduceCommand implements Callable<Integer> {
     RowOptions options = options(tools, rules, why -> report.warn(records.place(), why));
     RecordInput.Step additions = all.additions(connection, existing);
     all.checkLeaders(connection, tools, existing);
-    warnOfIdleOptions(report);
+    warnOfIdleOptions();
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
       String each = whole ? "All that you type is one record" : "Each line is a record";
       spec.commandLine().getErr().println(each + "; " + StandardStreams.endOfInput() + " ends.");
@@ -255,7 +255,7 @@ public final class ProduceCommand implements Callable<Integer> {
     return connection.json() && !whole && !rows.hasRows();
   }
 
-  private void warnOfIdleOptions(SendReport report) {
+  private void warnOfIdleOptions() {
     if (rows.hasRows()) {
       return;
     }
@@ -264,7 +264,7 @@ public final class ProduceCommand implements Callable<Integer> {
         && !readsJson()
         && formats.separator().isEmpty()
         && formats.value() == DataFormat.AUTO) {
-      report.warn("the command line", "each line is sent as text; add --csv to read columns");
+      connection.warn("Each line is sent as text; add --csv to read columns");
     }
     List<String> idle =
         readsJson()
@@ -273,7 +273,7 @@ public final class ProduceCommand implements Callable<Integer> {
     for (String option : idle) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         String input = readsJson() ? "lines of text" : "records in JSON";
-        report.warn("the command line", option + " has no effect: it is for " + input);
+        connection.warn(option + " has no effect: it is for " + input);
       }
     }
   }

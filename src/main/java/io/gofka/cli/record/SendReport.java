@@ -82,7 +82,7 @@ final class SendReport implements SendRun.Complaints {
                   + ". Nothing has been sent."
               : "Nothing has been sent, because of "
                   + (bad == InputCheck.MAX_PROBLEMS ? "at least " : "")
-                  + Counts.of(bad, "bad line")
+                  + Counts.of(bad, "error")
                   + ".");
     }
     return bad == 0 ? 0 : ServerRunner.FAILURE;

@@ -8,6 +8,7 @@ import io.gofka.simulation.QuietLogs;
 import io.gofka.streams.oracle.Chain.SlowPartition;
 import io.gofka.streams.simulation.Deployment.Outage;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,12 @@ class ChainsOracleTest {
   void readersWaitForTheirWriters() {
     Seeds.exactly(LongStream.of(8, 20, 24, 30, 32, 35, 52, 53))
         .forEach(seed -> check(Chains.of(seed)));
+  }
+
+  @Test
+  @InLongRuns
+  void resultsComeAfterTheKeysOfASlowPartitionAreSampled() {
+    check(Chains.of(902355914));
   }
 
   @Test

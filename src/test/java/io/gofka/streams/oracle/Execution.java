@@ -170,9 +170,18 @@ final class Execution {
   private long patienceMs(Optional<Mismatch> verdict) {
     long timedMs =
         TIMED_PATIENCE_MS * scenario.applications().size() + scenario.chain().lostTimeMs();
+    long untimedMs = PATIENCE_MS + scenario.chain().slow().stream().mapToLong(this::sampleMs).sum();
     return verdict
-        .map(found -> found.isFinal ? 0 : found.step.waitsForTime() ? timedMs : PATIENCE_MS)
+        .map(found -> found.isFinal ? 0 : found.step.waitsForTime() ? timedMs : untimedMs)
         .orElse(scenario.cluster().hasFaults() ? FAULTS_MS : ROUND_MS);
+  }
+
+  /** A task reads a sample of its input's keys before it processes the first record. */
+  private long sampleMs(Chain.SlowPartition slow) {
+    return slow.msPerRecord()
+        * stored.stream()
+            .filter(it -> it.topic().equals(slow.topic()) && it.partition() == slow.partition())
+            .count();
   }
 
   private void onCommitted(StoredRecord record) {

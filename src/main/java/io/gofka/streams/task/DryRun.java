@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.value.CodecFailures;
+import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * Finds out whether a sampled record of another partition reaches an operator, by running the
  * functions on its way. It changes no state, and runs neither {@code peek} nor {@code mapAsync}.
  */
-record DryRun(Map<Node, Stage> stages, StoredRecord record) {
+record DryRun(Map<Node, Stage> stages, HandlerPolicy policy, StoredRecord record) {
   /**
    * @param hasUnknown whether further results may come, which only the record's own task can
    *     compute
@@ -46,7 +47,11 @@ record DryRun(Map<Node, Stage> stages, StoredRecord record) {
       if (CodecFailures.isOutage(failure)) {
         throw failure;
       }
-      return false; // It fails in its own task, too. The current record is not at fault.
+      // The current record is not at fault. Unless the policy drops the sampled record, its own
+      // task
+      // tries it until it succeeds.
+      return policy.end() != HandlerPolicy.End.SKIP
+          && policy.end() != HandlerPolicy.End.DEAD_LETTER;
     }
   }
 

@@ -133,7 +133,8 @@ final class MeetingCheck {
     for (StoredRecord record :
         sample.recordsOf(way.source(), way.hash(), harmless.getOrDefault(way, 0))) {
       if (others.get(record.partition())
-          && way.inputs().stream().anyMatch(new DryRun(stages, record)::mayReach)) {
+          && way.inputs().stream()
+              .anyMatch(new DryRun(stages, task.setup.policy(), record)::mayReach)) {
         return OptionalInt.of(record.partition());
       }
       harmless.merge(way, 1, Integer::sum);

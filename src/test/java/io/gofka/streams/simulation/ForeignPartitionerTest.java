@@ -287,6 +287,22 @@ class ForeignPartitionerTest {
   }
 
   @Test
+  void recordThatIsTriedAgainInAnotherPartitionIsNotTakenForDropped() {
+    withoutNoise(app.stream(IN), "failure")
+        .aggregate("n", count())
+        .changes()
+        .map(n -> "" + n.after())
+        .to(OUT);
+    startThree(app);
+    scene.send(IN.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
+    write(IN, Partitioner.THIRD, 0, 1);
+    scene.pass(30);
+
+    scene.assertAllStop("is also in in-" + Partitioner.FOREIGN.of("k0"));
+    assertEquals(List.of(), scene.output);
+  }
+
+  @Test
   void joinDoesNotMissAPartnerThatIsFilteredOut() {
     join(
         app.stream(IN),

@@ -40,7 +40,7 @@ public final class WholeRange {
     found = whole(lookup.find(layout.partitions(), from, to));
     TimeAsOffset.refuse(from, found.ranges().starts().values());
     TimeAsOffset.refuse(to, found.ranges().ends().values());
-    awaitOpenTransactions();
+    awaitOpenTransactions(connection, kafka, found.ranges().ends());
   }
 
   private static PartitionOffsets whole(PartitionOffsets offsets) {
@@ -53,9 +53,14 @@ public final class WholeRange {
     return offsets;
   }
 
-  /** Committed records can lie behind the first record of an open transaction. */
-  private void awaitOpenTransactions() {
-    Map<TopicPartition, Long> ends = found.ranges().ends();
+  /**
+   * Waits until no transaction is open before these offsets, since committed records can lie behind
+   * its first record.
+   *
+   * @throws GofkaException after the command's timeout
+   */
+  public static void awaitOpenTransactions(
+      ClientConnection connection, Gofka kafka, Map<TopicPartition, Long> ends) {
     long deadlineMs = Clock.SYSTEM.nowMs() + connection.timeout().toMillis();
     List<TopicPartition> open = new ArrayList<>(ends.keySet());
     while (true) {

@@ -3,6 +3,7 @@ package io.gofka.cli.topic;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.consume.WholeRange;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Printable;
@@ -168,13 +169,14 @@ final class SendBack implements Callable<Integer> {
     var reachable = connection.awaitKnown(Tools.of(kafka).topics().writtenRanges(chosen));
     List<TopicPartition> online = List.copyOf(reachable.ends().keySet());
     missesPartitions = online.size() < chosen.size();
-    var reader = ClientParts.of(kafka).reader();
+    var reader = ClientParts.of(kafka).reader().uncommitted();
     var ranges =
         new OffsetRanges(
             connection.await(reader.offsets(online, start)),
             connection.await(reader.offsets(online, end)));
     TimeAsOffset.refuse(start, ranges.starts().values());
     TimeAsOffset.refuse(end, ranges.ends().values());
+    WholeRange.awaitOpenTransactions(connection, kafka, ranges.ends());
     return ranges;
   }
 

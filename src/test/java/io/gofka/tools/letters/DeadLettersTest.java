@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -223,6 +224,24 @@ class DeadLettersTest {
       assertEquals(0, calls.run(List.of(line.split(" ", -1))), calls.err::toString);
     }
     assertEquals(List.of("b", "d"), valuesIn(jobs));
+  }
+
+  @Test
+  void commandOverlooksNoLetterBehindAnOpenTransaction() throws Exception {
+    var producer = NODE.producer(Map.of("transactional.id", jobs));
+    producer.initTransactions();
+    producer.beginTransaction();
+    var aborted = new ProducerRecord<String, String>(dead, "aborted");
+    aborted.headers().add("__dlq.errors.topic", jobs.getBytes(StandardCharsets.UTF_8));
+    producer.send(aborted).get();
+    write("behind");
+    String line = "records send-back %s --yes -b %s --timeout ".formatted(dead, NODE.address());
+
+    assertEquals(1, new CommandLineCalls().run(List.of((line + 2).split(" "))));
+    producer.abortTransaction();
+    assertEquals(0, new CommandLineCalls().run(List.of((line + 120).split(" "))));
+
+    assertEquals(List.of("behind"), valuesIn(jobs));
   }
 
   @Test

@@ -99,16 +99,16 @@ class OracleTest {
   }
 
   @Test
-  void readerMustWaitAnHourForItsWriter() {
+  void readerMustWaitForItsWriterUpToTheLimit() {
     Write first = Examples.live("s2", "first", 0, 0);
-    Write withinAnHour = Examples.live("s2", "next", 0, 3_500_000);
-    Write afterAnHour = Examples.live("s2", "next", 0, 3_700_000);
+    Write inTime = Examples.live("s2", "next", 0, Chain.MAX_WAIT_MS - 100_000);
+    Write tooLate = Examples.live("s2", "next", 0, Chain.MAX_WAIT_MS + 100_000);
     Chain denied = Chain.PLAIN.withDenied(Set.of(2));
 
-    assertTrue(mustWait(denied, List.of(first, withinAnHour)));
-    assertFalse(mustWait(denied, List.of(first, afterAnHour)));
-    assertTrue(mustWait(secondWriterDownFor(3_500_000), List.of(first, afterAnHour)));
-    assertFalse(mustWait(secondWriterDownFor(3_600_000), List.of(first, afterAnHour)));
+    assertTrue(mustWait(denied, List.of(first, inTime)));
+    assertFalse(mustWait(denied, List.of(first, tooLate)));
+    assertTrue(mustWait(secondWriterDownFor(Chain.MAX_WAIT_MS - 100_000), List.of(first, tooLate)));
+    assertFalse(mustWait(secondWriterDownFor(Chain.MAX_WAIT_MS), List.of(first, tooLate)));
   }
 
   private static Chain secondWriterDownFor(long lengthMs) {

@@ -10,15 +10,17 @@
 #
 # all and table print each section when it is measured. They go on after a failed benchmark, and then exit with 1.
 # A failed benchmark leaves its nodes' logs in target/bench, and deletes their data.
-# all needs Linux, openssl, weed, rclone, and 15 GB of disk.
+# Each benchmark needs Linux, root and iproute2: it runs in network namespaces of its own, which end with it.
+# all also needs perl, /dev/net/tun, openssl, weed, rclone, and 15 GB of disk.
 #
 #   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH
 #   GOFKA_BENCH_JAR           another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
 #   GOFKA_BENCH_ALONE         if set, only this build is measured
 #   GOFKA_BENCH_OPTS          further options for the JVMs of this build's nodes, such as a profiler's -agentpath
+#   GOFKA_BENCH_KAFKA         further settings of Apache Kafka's brokers, such as 'num.replica.fetchers=2 num.io.threads=4'
 #   GOFKA_BENCH_NO_SCRIPT     if set, 'java -jar' starts the nodes, not the script 'gofka'
 #   GOFKA_BENCH_SCALE         a factor for the sizes and durations of the benchmarks in all and table; 0.02 for a quick trial
-#   GOFKA_BENCH_GB            what fresh*, requests-*, cold-fetch, mirror*, tiered* and validation write, in place of their defaults
+#   GOFKA_BENCH_GB            what fresh*, round-trip-*, requests-*, cold-fetch, mirror*, tiered* and validation write, in place of their defaults
 #   GOFKA_BENCH_WARM_SECONDS  how long replication* and low-rate wait for the JIT compilers' share to fall below a tenth
 #   GOFKA_BENCH_RATE          records per second of each kind of work in tenfold-everything; default: 100
 #   GOFKA_BENCH_KEEP_CACHE    if set, the machine's page cache is not dropped between passes; for shared machines
@@ -28,6 +30,11 @@
 # streams* and tiered* don't follow GOFKA_BENCH_ALONE. They, library* and tenfold-everything start their nodes by 'java -jar'.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+
+if [ $# -gt 0 ] && ! unshare --net --mount ip link set lo up; then
+  echo "The benchmarks make network namespaces. Run them as root, on Linux with unshare and iproute2." >&2
+  exit 2
+fi
 
 if [ ! -f target/gofka.jar ] || [ ! -f target/test-classes/logback-test.xml ]; then
   ./mvnw -q -B -DskipTests package
@@ -44,8 +51,20 @@ for name in "${!GOFKA_BENCH_@}"; do
   unset "$name"
 done
 
-exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" "${options[@]}" \
-  -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench \
-  -Dlogback.configurationFile="$PWD/src/test/resources/logback-test.xml" \
-  -cp "target/test-classes:$(cat target/test-class-path.txt):target/gofka.jar" \
-  io.gofka.bench.Benchmark "$@"
+java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" "${options[@]}"
+  -Dfile.encoding=UTF-8 -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench
+  -Dlogback.configurationFile="$PWD/src/test/resources/logback-test.xml"
+  -cp "target/test-classes:$(cat target/test-class-path.txt):target/gofka.jar")
+
+case "${1:-}" in
+  "") exec "${java[@]}" io.gofka.bench.Benchmark ;;
+  all | mirror*) "${java[@]}" io.gofka.bench.MirrorRound ;; # Fetches jars, which needs the machine's network.
+esac
+
+# The clients' host. The names of the nodes' hosts are in a private mount, so even kill -9 leaves no namespace behind.
+exec unshare --net --mount sh -ec '
+  mkdir -p /run/netns
+  mount -t tmpfs hosts /run/netns
+  ip link set lo up
+  echo reno > /proc/sys/net/ipv4/tcp_congestion_control
+  exec "$@"' sh "${java[@]}" io.gofka.bench.Benchmark "$@"

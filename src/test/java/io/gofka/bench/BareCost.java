@@ -32,6 +32,19 @@ record BareCost(
         clientCpuSeconds + other.clientCpuSeconds);
   }
 
+  /**
+   * With the time of a cipher added: once for the client, and so many times for the servers. All
+   * processors share that work.
+   */
+  BareCost withCipher(double cpuSecondsPerGb, int serverPasses) {
+    double once = cpuSecondsPerGb * gigabytes;
+    return new BareCost(
+        gigabytes,
+        seconds + (serverPasses + 1) * once / Runtime.getRuntime().availableProcessors(),
+        serverCpuSeconds + serverPasses * once,
+        clientCpuSeconds + once);
+  }
+
   double megabytesPerSecond() {
     return gigabytes * 1e3 / seconds;
   }

@@ -1,188 +1,121 @@
 package io.gofka.bench;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import io.gofka.system.process.TestFolders;
-import java.io.EOFException;
+import io.gofka.bench.BareServer.Job;
+import io.gofka.system.process.Hosts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.ByteChannel;
-import java.nio.channels.FileChannel;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The limit of producing. For each connection, a thread reads a request from its socket, sends the
- * request to the threads of the other replicas, and appends it to a file. The thread answers with
- * one byte when all replicas have the request. Nothing is parsed or checked.
+ * The limit of producing. Each partition has a replica on each {@link BareServer}, and a connection
+ * to its leader.
  */
 final class BareProduce implements AutoCloseable {
-  private static final int CONNECTIONS = Load.PARTITIONS;
   private static final int PASSES = 3;
 
-  private final Path folder = TestFolders.create("bare-produce");
-  private final List<Thread> servers = new ArrayList<>();
+  /** As many batches of a partition as Kafka's producer has in flight. */
+  private static final int PIPELINED = 5;
+
+  private final BareNodes nodes;
   private final List<SocketChannel> leaders = new ArrayList<>();
   private final ByteBuffer request;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(1);
-  private final int replicas;
+  private final int inFlight;
   private long acknowledgedBytes;
 
-  private BareProduce(int replicas, int requestBytes) throws IOException {
-    this.replicas = replicas;
-    this.request = ByteBuffer.allocateDirect(requestBytes);
-    for (int i = 0; i < CONNECTIONS; i++) {
-      var followers = new ArrayList<SocketChannel>();
-      while (followers.size() < replicas - 1) {
-        followers.add(startServer(List.of()));
-      }
-      leaders.add(startServer(followers));
-    }
-  }
-
-  /** As fast as it goes, with one request in flight on each connection. */
-  static BareCost atFullRate(int replicas, int requestBytes, long passBytes) throws IOException {
-    long turns = Math.max(1, passBytes / requestBytes / CONNECTIONS);
-    try (var bare = new BareProduce(replicas, requestBytes)) {
-      bare.send(CONNECTIONS, Math.max(1, turns / 4), 0); // For the compilers.
-      BareCost sum = BareCost.NONE;
-      for (int pass = 0; pass < PASSES; pass++) {
-        PageCache.empty();
-        sum = sum.plus(bare.send(CONNECTIONS, turns, 0));
-      }
-      bare.checkFiles();
-      return sum;
-    }
-  }
-
-  /** One request in each interval. */
-  static BareCost atIntervals(int replicas, int requestBytes, int requests, long intervalNanos)
+  private BareProduce(BareNodes nodes, Job job, int partitions, int requestBytes)
       throws IOException {
-    try (var bare = new BareProduce(replicas, requestBytes)) {
-      bare.send(1, 20L * requests, 0); // For the compilers.
-      BareCost cost = bare.send(1, requests, intervalNanos);
-      bare.checkFiles();
-      return cost;
+    this.nodes = nodes;
+    this.inFlight = job == Job.APPEND ? 1 : PIPELINED;
+    this.request = ByteBuffer.allocateDirect(requestBytes);
+    byte[] content = new byte[requestBytes];
+    new Random(1).nextBytes(content); // A virtual disk may skip zeros.
+    request.put(content);
+    for (int partition = 0; partition < partitions; partition++) {
+      var arguments = new ArrayList<>(List.of("" + requestBytes));
+      for (int follower = 1; follower < nodes.count(); follower++) {
+        arguments.add(nodes.address(partition + follower));
+      }
+      leaders.add(nodes.connect(partition, job, arguments));
     }
   }
 
-  private BareCost send(int connections, long turns, long intervalNanos) throws IOException {
-    double serversBefore = serverCpuSeconds();
-    double clientBefore = BareCost.cpuSecondsOfThisThread();
+  /** With three replicas on the {@link TestHosts}. */
+  static BareProduce replicated(Job job, int partitions, int requestBytes) throws IOException {
+    var nodes = new BareNodes(TestHosts.network(), ReplicatedTopic.NODES);
+    return new BareProduce(nodes, job, partitions, requestBytes);
+  }
+
+  /** To one node on loopback, as fast as it goes. */
+  static BareCost toOneNode(int requestBytes, long passBytes) throws IOException {
+    var node = new BareNodes(Hosts.LOOPBACK, 1);
+    try (var bare = new BareProduce(node, Job.APPEND, Load.PARTITIONS, requestBytes)) {
+      return bare.atFullRate(PASSES, passBytes);
+    }
+  }
+
+  BareCost atFullRate(int passes, long passBytes) throws IOException {
+    long turns = Math.max(1, passBytes / request.capacity() / leaders.size());
+    BareCost sum = BareCost.NONE;
+    for (int pass = 0; pass < passes; pass++) {
+      PageCache.empty();
+      send(Math.max(1, turns / 4), 0); // For the compilers, and for TCP's windows.
+      sum = sum.plus(send(turns, 0));
+    }
+    return sum;
+  }
+
+  /** One request to each partition in each interval. */
+  BareCost atIntervals(int intervals, long intervalNanos) throws IOException {
+    send(20L * intervals, 0); // For the compilers.
+    return send(intervals, intervalNanos);
+  }
+
+  private BareCost send(long turns, long intervalNanos) throws IOException {
+    long bytes = turns * leaders.size() * request.capacity();
+    BareCost cost = nodes.costOf(bytes, () -> takeTurns(turns, intervalNanos));
+    acknowledgedBytes += bytes;
+    checkFiles();
+    return cost;
+  }
+
+  private void takeTurns(long turns, long intervalNanos) throws IOException {
     long begin = System.nanoTime();
-    for (long turn = 0; turn <= turns; turn++) {
+    for (long turn = 0; turn < turns + inFlight; turn++) {
       LockSupport.parkNanos(begin + turn * intervalNanos - System.nanoTime());
-      for (SocketChannel leader : leaders.subList(0, connections)) {
-        if (turn > 0) {
-          awaitAnswer(leader, answer);
+      for (SocketChannel leader : leaders) {
+        if (turn >= inFlight) {
+          BareServer.awaitAnswer(leader, answer);
         }
         if (turn < turns) {
-          write(leader, request);
+          BareServer.write(leader, request);
         }
       }
-    }
-    long bytes = turns * connections * request.capacity();
-    acknowledgedBytes += bytes;
-    return new BareCost(
-        bytes / 1e9,
-        Figures.sinceMs(begin) / 1e3,
-        serverCpuSeconds() - serversBefore,
-        BareCost.cpuSecondsOfThisThread() - clientBefore);
-  }
-
-  private double serverCpuSeconds() {
-    return servers.stream().mapToDouble(BareCost::cpuSecondsOf).sum();
-  }
-
-  /** Returns the connection to the new thread. */
-  private SocketChannel startServer(List<SocketChannel> followers) throws IOException {
-    try (var listener = ServerSocketChannel.open()) {
-      listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      SocketChannel client = SocketChannel.open(listener.getLocalAddress());
-      SocketChannel accepted = listener.accept();
-      client.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      accepted.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      Path file = folder.resolve("replica-" + servers.size());
-      var server = new Thread(() -> serve(accepted, file, followers), "bare replica");
-      server.setDaemon(true);
-      servers.add(server);
-      server.start();
-      return client;
-    }
-  }
-
-  private void serve(SocketChannel client, Path path, List<SocketChannel> followers) {
-    ByteBuffer received = ByteBuffer.allocateDirect(request.capacity());
-    ByteBuffer oneByte = ByteBuffer.allocateDirect(1);
-    try (client;
-        var file = FileChannel.open(path, CREATE_NEW, WRITE)) {
-      while (read(client, received)) {
-        for (SocketChannel follower : followers) {
-          write(follower, received);
-        }
-        write(file, received);
-        for (SocketChannel follower : followers) {
-          awaitAnswer(follower, oneByte);
-        }
-        write(client, oneByte);
-      }
-      for (SocketChannel follower : followers) {
-        follower.close();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Fills the buffer, and returns false at the end of the stream. */
-  private static boolean read(SocketChannel from, ByteBuffer buffer) throws IOException {
-    buffer.clear();
-    while (buffer.hasRemaining()) {
-      if (from.read(buffer) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static void awaitAnswer(SocketChannel from, ByteBuffer oneByte) throws IOException {
-    if (!read(from, oneByte)) {
-      throw new EOFException("a bare replica has ended without an answer");
-    }
-  }
-
-  private static void write(ByteChannel to, ByteBuffer buffer) throws IOException {
-    buffer.clear();
-    while (buffer.hasRemaining()) {
-      to.write(buffer);
     }
   }
 
   private void checkFiles() throws IOException {
-    try (var files = Files.list(folder)) {
+    try (var files = Files.list(nodes.folder())) {
       long stored = files.mapToLong(file -> file.toFile().length()).sum();
-      if (stored != replicas * acknowledgedBytes) {
+      if (stored != nodes.count() * acknowledgedBytes) {
         throw new AssertionError(
-            replicas + " replicas of " + acknowledgedBytes + " bytes have " + stored + " bytes");
+            nodes.count()
+                + " replicas of "
+                + acknowledgedBytes
+                + " bytes have "
+                + stored
+                + " bytes");
       }
     }
   }
 
   @Override
   public void close() throws IOException {
-    for (SocketChannel leader : leaders) {
-      leader.close();
-    }
-    TestFolders.delete(folder);
+    nodes.close();
   }
 }

@@ -11,10 +11,10 @@ record Batching(int bytes, int partitions) {
   static final int LINGER_MS = 5;
 
   String title() {
-    return partitions + " partitions, " + bytes / 1_024 + " KB batches";
+    return "batches of " + bytes / 1_024 + " KB";
   }
 
-  BareCost limit() throws IOException {
-    return BareProduce.atFullRate(ReplicatedTopic.NODES, bytes, Scale.of(100_000_000L));
+  BareProduce bare(BareServer.Job job) throws IOException {
+    return BareProduce.replicated(job, partitions, bytes);
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.bench;
 
 import io.gofka.bench.Report.Section;
+import io.gofka.bench.ThroughputRound.Mode;
 import io.gofka.system.process.GofkaProcess;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,8 +64,12 @@ public final class Benchmark {
     all.put("scrape", inTurn(Round.of(ScrapeRound::run)));
     all.put("fresh", inTurn(FreshClusterRound.DEFAULT_BATCHES));
     all.put("fresh-256kb", inTurn(FreshClusterRound.LARGE_BATCHES));
-    all.put("replication-16kb", throughput(FreshClusterRound.DEFAULT_BATCHES));
-    all.put("replication-256kb", throughput(FreshClusterRound.LARGE_BATCHES));
+    all.put("round-trip-2ms", inTurn(FreshClusterRound.BETWEEN_ZONES));
+    all.put("round-trip-70ms", inTurn(FreshClusterRound.BETWEEN_REGIONS));
+    all.put("replication-16kb", throughput(Batching.DEFAULT, Mode.PLAIN));
+    all.put("replication-256kb", throughput(Batching.LARGE, Mode.PLAIN));
+    all.put("replication-tls", throughput(Batching.LARGE, Mode.TLS));
+    all.put("replication-fsync", throughput(Batching.LARGE, Mode.FSYNC));
     all.put("low-rate", inTurn(new LowRateRound()));
     all.put("killed-leader", inTurn(FailoverRound::runShort));
     all.put("restart", inTurn(restartWith(5_000)));
@@ -85,8 +90,8 @@ public final class Benchmark {
     return inTurn(round.withLimits(TlsRound::limits));
   }
 
-  private static Measurement throughput(FreshClusterRound first) {
-    return inTurn(new ThroughputRound(first));
+  private static Measurement throughput(Batching batching, Mode mode) {
+    return inTurn(new ThroughputRound(batching, mode));
   }
 
   private static Round restartWith(int partitions) {
@@ -109,8 +114,8 @@ public final class Benchmark {
     all.put(
         "replication",
         inOneTable(
-            throughput(FreshClusterRound.DEFAULT_BATCHES),
-            throughput(FreshClusterRound.LARGE_BATCHES),
+            throughput(Batching.DEFAULT, Mode.PLAIN),
+            throughput(Batching.LARGE, Mode.PLAIN),
             inTurn(ReplicationRound::runLatency)));
     all.put("rolling", inTurn(ReplicationRound::runRolling));
     all.put("leaders", inTurn(new ManyLeadersRound(new ManyTopics(Scale.hundreds(5_000)))));
@@ -225,6 +230,7 @@ public final class Benchmark {
       System.exit(2);
     }
     try {
+      TestHosts.checkOwnHost();
       HostMemory.keep();
       entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
     } catch (Exception | AssertionError failure) {

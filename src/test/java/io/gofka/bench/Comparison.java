@@ -1,6 +1,5 @@
 package io.gofka.bench;
 
-import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.nio.file.Path;
@@ -18,17 +17,7 @@ import org.apache.kafka.common.utils.internals.AppInfoParser;
  * other one is Apache Kafka, unless the variables of {@code bench/compare.sh} say otherwise.
  */
 final class Comparison {
-  private static final List<String> OPTIONS =
-      variable("GOFKA_BENCH_OPTS").stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
-
-  /** What {@code kafka-server-start.sh} chooses, beside the heap and G1 that all brokers get. */
-  private static final List<String> KAFKA_SCRIPT_OPTIONS =
-      List.of(
-          "-server",
-          "-XX:MaxGCPauseMillis=20",
-          "-XX:InitiatingHeapOccupancyPercent=35",
-          "-XX:+ExplicitGCInvokesConcurrent",
-          "-XX:MaxInlineLevel=15");
+  private static final List<String> OPTIONS = words("GOFKA_BENCH_OPTS");
 
   static final String KAFKA_VERSION = AppInfoParser.getVersion();
   static final boolean IS_ALONE = variable("GOFKA_BENCH_ALONE").isPresent();
@@ -71,6 +60,10 @@ final class Comparison {
         .filter(it -> !it.isEmpty());
   }
 
+  static List<String> words(String name) {
+    return variable(name).stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
+  }
+
   static Optional<Double> positiveNumber(String name) {
     Optional<String> text = variable(name);
     if (text.isPresent()
@@ -97,21 +90,13 @@ final class Comparison {
     return settings;
   }
 
-  private static Broker apacheKafka(BrokerSettings common) {
-    BrokerSettings settings = common;
-    for (String option : KAFKA_SCRIPT_OPTIONS) {
-      settings = settings.withJvmOption(option);
-    }
-    return new ApacheKafkaProcess(settings);
-  }
-
   /** This build comes first. */
   List<Side> sides(Launch launch) throws Exception {
     var sides = new ArrayList<Side>();
     sides.add(new Side("Gofka", GOFKA, launch.ofThisBuild(), ours));
     if (other.isPresent()) {
       Function<BrokerSettings, Broker> process =
-          OTHER_JAR.isPresent() ? launch.of(OTHER_JAR.get()) : Comparison::apacheKafka;
+          OTHER_JAR.isPresent() ? launch.of(OTHER_JAR.get()) : KafkaTuning::process;
       sides.add(new Side(other.get(), OTHER, process, others));
     }
     return sides;
@@ -154,7 +139,8 @@ final class Comparison {
     return """
         %s.
         Each measured broker has `-Xmx%s %s`.
-        A measured Apache Kafka also has the JVM options of its start script: `%s`.
+        A measured Apache Kafka also has the JVM options of its start script: `%s`. Its settings are `%s`.
+        Three nodes and their clients each have a network namespace on one bridge. A single node and its clients use loopback.
         `%s` starts Gofka's nodes unless a row says otherwise. The benchmarks of the client, Streams and tiered storage use `java -jar`.%s
         “JIT” is the compilers' share of a processor time, and “kernel” the share that all other threads spend in the kernel.
         “Limit” is the figure of the same bytes through a bare socket, file, codec or cipher.
@@ -165,7 +151,8 @@ final class Comparison {
             Machine.describe(),
             GOFKA.heap(),
             String.join(" ", GOFKA.jvmOptions()),
-            String.join(" ", KAFKA_SCRIPT_OPTIONS),
+            String.join(" ", KafkaTuning.SCRIPT_OPTIONS),
+            String.join(" ", KafkaTuning.SETTINGS),
             Launch.CHOSEN.command(),
             Scale.FACTOR == 1
                 ? ""

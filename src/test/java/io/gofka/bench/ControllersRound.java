@@ -36,7 +36,7 @@ final class ControllersRound {
   private static final Measure RESTART =
       Measure.forInformation("Restart of one node with them, after kill -9", "ms");
 
-  private static final int NODES = 3;
+  private static final int NODES = ReplicatedTopic.NODES;
   private static final int FAILOVERS = 10;
   private static final int TOPICS = 1_000;
   private static final int LARGE_TOPICS = 200;
@@ -54,7 +54,7 @@ final class ControllersRound {
   /** Topics one at a time, and the loss of the active controller. */
   static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
-    try (var cluster = Cluster.combined(NODES, settings, process)) {
+    try (var cluster = TestHosts.cluster(settings, process)) {
       cluster.start();
       var round = new ControllersRound(cluster);
       round.oneByOne();
@@ -66,7 +66,7 @@ final class ControllersRound {
   /** Many partitions. */
   static Map<Measure, Double> runMany(
       BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
-    try (var cluster = Cluster.combined(NODES, settings, process)) {
+    try (var cluster = TestHosts.cluster(settings, process)) {
       cluster.start();
       var round = new ControllersRound(cluster);
       round.many();

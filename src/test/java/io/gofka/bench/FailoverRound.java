@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 final class FailoverRound {
   private static final int TIMES = 10;
-  private static final int FEW_TIMES = 3;
+  private static final int FEW_TIMES = Math.min(3, Scale.of(3));
   private static final int WARM_UP_RECORDS = 50;
 
   /**
@@ -33,19 +33,19 @@ final class FailoverRound {
 
   @SuppressWarnings("ImmutableEnumChecker") // Made once, and never changed.
   private enum Fault {
-    KILL_LEADER("kill -9 of a partition's leader", "", 0.03, Map.of()),
+    KILL_LEADER("`kill -9` of a leader that isn't the active controller", 0.03, Map.of()),
     KILL_LEADER_AND_CONTROLLER(
-        "kill -9 of a partition's leader that is the controller, too", "under 2 s", 0.2, Map.of()),
-    STOP_LEADER("kill -STOP of a partition's leader, request.timeout.ms=500", "", 0.5, IMPATIENT);
+        "`kill -9` of a leader that is the active controller", 0.2, Map.of()),
+    STOP_LEADER("`kill -STOP` of a leader, with `request.timeout.ms=500`", 0.5, IMPATIENT);
 
     private final Measure median;
     private final Measure longest;
     private final Map<String, Object> client;
 
-    Fault(String what, String limit, double goal, Map<String, Object> client) {
-      String title = what + " to the next record acknowledged with acks=all, median";
-      this.median = Measure.atMost(limit.isEmpty() ? title : title + ", " + limit, "ms", goal);
-      this.longest = Measure.forInformation("The longest of these: " + what, "ms");
+    Fault(String what, double goal, Map<String, Object> client) {
+      this.median =
+          Measure.atMost(what + ", until the next record is acknowledged: median", "ms", goal);
+      this.longest = Measure.forInformation(what + ": the longest time", "ms");
       this.client = client;
     }
   }
@@ -63,10 +63,11 @@ final class FailoverRound {
     return run(settings, process, List.of(Fault.values()), TIMES);
   }
 
-  /** Only a few kills of a leader that is not the controller. */
+  /** Only a few kills of each kind. */
   static Map<Measure, Double> runShort(
       BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
-    return run(settings, process, List.of(Fault.KILL_LEADER), FEW_TIMES);
+    return run(
+        settings, process, List.of(Fault.KILL_LEADER, Fault.KILL_LEADER_AND_CONTROLLER), FEW_TIMES);
   }
 
   private static Map<Measure, Double> run(
@@ -80,7 +81,7 @@ final class FailoverRound {
         settings
             .allowingInLog("has been blocked for")
             .allowingInLog("VertxException: Thread blocked");
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, paused, process)) {
+    try (var cluster = TestHosts.cluster(paused, process)) {
       cluster.start();
       var round = new FailoverRound(cluster, ReplicatedTopic.create(cluster, "failover"));
       for (Fault fault : faults) {
@@ -93,6 +94,7 @@ final class FailoverRound {
         results.put(fault.longest, Arrays.stream(took).max().orElseThrow());
       }
       round.topic.awaitWhole();
+      round.topic.check((WARM_UP_RECORDS + 1L) * times * faults.size());
     }
     return results;
   }

@@ -3,8 +3,8 @@ package io.gofka.bench;
 import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.support.WireClient;
+import io.gofka.system.process.Broker;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -18,20 +18,21 @@ final class FirstAnswer {
   private FirstAnswer() {}
 
   /**
-   * Waits until the broker at this port answers with itself as a broker of the cluster.
+   * Waits until the broker answers with itself as a broker of the cluster.
    *
    * @throws IllegalStateException when it does not within a minute, or later on a busy machine
    */
-  static void await(int port) {
-    await(port, 1);
+  static void await(Broker broker) {
+    await(broker, 1);
   }
 
   /** The same until it names so many brokers. */
-  static void await(int port, int brokers) {
+  static void await(Broker broker, int brokers) {
+    String host = broker.bootstrap().split(":")[0];
     long start = System.nanoTime();
     while (System.nanoTime() - start < LIMIT.toNanos()) {
       try (var socket = new Socket()) {
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
+        socket.connect(new InetSocketAddress(host, broker.port()), 1_000);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
         socket.getOutputStream().write(metadataRequest());
@@ -43,7 +44,7 @@ final class FirstAnswer {
       }
       LockSupport.parkNanos(RETRY_NANOS);
     }
-    throw new IllegalStateException("no answer at port " + port);
+    throw new IllegalStateException("no answer at " + broker.bootstrap());
   }
 
   /** Metadata v1 with an empty list: no topics, only the brokers. */

@@ -19,12 +19,18 @@ import java.util.regex.Pattern;
 /**
  * A user's first minute: three nodes start, and {@code kafka-producer-perf-test} writes to a topic
  * with three replicas. The tool has a new JVM for each kind of broker.
+ *
+ * @param roundTripMs between any two of the {@link TestHosts}; 0 adds no delay
  */
-record FreshClusterRound(Batching batching, long megabytes) implements Round {
+record FreshClusterRound(Batching batching, long megabytes, int roundTripMs) implements Round {
   static final FreshClusterRound DEFAULT_BATCHES =
-      new FreshClusterRound(Batching.DEFAULT, megabytesOf(0.25));
+      new FreshClusterRound(Batching.DEFAULT, megabytesOf(0.25), 0);
   static final FreshClusterRound LARGE_BATCHES =
-      new FreshClusterRound(Batching.LARGE, megabytesOf(0.2));
+      new FreshClusterRound(Batching.LARGE, megabytesOf(0.2), 0);
+  static final FreshClusterRound BETWEEN_ZONES =
+      new FreshClusterRound(Batching.DEFAULT, megabytesOf(0.15), 2);
+  static final FreshClusterRound BETWEEN_REGIONS =
+      new FreshClusterRound(Batching.LARGE, megabytesOf(0.5), 70);
 
   private static final int RECORD_BYTES = 1_000;
   private static final Measure START =
@@ -34,12 +40,13 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
     return Math.max(1, Math.round(Comparison.gigabytes(usualGb) * 1_000));
   }
 
-  long records() {
+  private long records() {
     return megabytes * 1_000_000 / RECORD_BYTES;
   }
 
   private String title() {
-    return "Three nodes, " + batching.title() + ", their first " + megabytes + " MB: ";
+    String nodes = roundTripMs == 0 ? "Fresh nodes" : "Round trip of " + roundTripMs + " ms";
+    return nodes + ", " + batching.title() + ", the first " + megabytes + " MB: ";
   }
 
   private Measure rate() {
@@ -47,16 +54,25 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
   }
 
   private Measure cost() {
-    return Measure.atMost(title() + "processor time of all", "s", 0.4);
+    return Measure.atMost(title() + "CPU", "s", 0.4);
   }
 
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
+    return TestHosts.withRoundTrip(roundTripMs, () -> measure(settings, process));
+  }
+
+  private Map<Measure, Double> measure(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
-      results.put(START, StartRound.launchMs(cluster.nodes()));
-      var topic = ReplicatedTopic.create(cluster, "first", batching.partitions(), Map.of());
+    try (var cluster = TestHosts.cluster(settings, process)) {
+      double startMs = StartRound.launchMs(cluster.nodes());
+      if (roundTripMs == 0) {
+        results.put(START, startMs);
+      }
+      var load = new Load(cluster.bootstrap());
+      var topic = ReplicatedTopic.create(cluster, load, "first", batching.partitions(), Map.of());
       topic.awaitWhole();
       results.putAll(produce(cluster, topic));
     }
@@ -64,7 +80,7 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
   }
 
   /** The topic must be empty. */
-  Map<Measure, Double> produce(Cluster cluster, ReplicatedTopic topic) throws Exception {
+  private Map<Measure, Double> produce(Cluster cluster, ReplicatedTopic topic) throws Exception {
     CpuTime before = CpuTime.of(cluster.nodes());
     var tool = ForkedProcess.run(perfTest(cluster.bootstrap(), topic.name()), LONG_LIMIT);
     CpuTime cpu = CpuTime.of(cluster.nodes()).minus(before);
@@ -85,14 +101,17 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
   }
 
   @Override
-  public Map<Measure, Double> limits() throws IOException {
-    return limits(batching.limit());
-  }
-
-  Map<Measure, Double> limits(BareCost bare) {
+  public Map<Measure, Double> limits() throws Exception {
+    BareCost bare = TestHosts.withRoundTrip(roundTripMs, this::bareCost);
     return Map.of(
         rate(), bare.megabytesPerSecond() * 1e6 / RECORD_BYTES,
         cost(), bare.serverCpuPerGb() * megabytes / 1e3);
+  }
+
+  private BareCost bareCost() throws IOException {
+    try (var bare = batching.bare(BareServer.Job.PIPELINE)) {
+      return bare.atFullRate(1, megabytes * 1_000_000);
+    }
   }
 
   /** With the heap and the collector that Kafka's script gives it. */
@@ -105,6 +124,7 @@ record FreshClusterRound(Batching batching, long megabytes) implements Round {
     words.addAll(List.of("--num-records", "" + records(), "--record-size", "" + RECORD_BYTES));
     words.addAll(List.of("--command-property", "acks=all", "batch.size=" + batching.bytes()));
     words.add("linger.ms=" + Batching.LINGER_MS);
+    Load.KERNELS_BUFFERS.forEach((key, value) -> words.add(key + "=" + value));
     return Java.command("512m", words);
   }
 }

@@ -179,7 +179,7 @@ final class LibraryRound {
 
   /** The limit of uncompressed records is the socket alone. With lz4, it is the codec alone. */
   private void addLimits(List<Records> kinds) throws Exception {
-    double send = BareProduce.atFullRate(1, DEFAULT_BATCH_BYTES, BARE_BYTES).clientCpuPerGb();
+    double send = BareProduce.toOneNode(DEFAULT_BATCH_BYTES, BARE_BYTES).clientCpuPerGb();
     double receive;
     try (var file = new BareFetch(BARE_BYTES)) {
       receive = file.fromPageCache().clientCpuPerGb();

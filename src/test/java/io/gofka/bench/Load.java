@@ -28,6 +28,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class Load {
   static final int RECORD_BYTES = 1_024;
   static final int PARTITIONS = 4;
+
+  /** With these settings of a client, the kernel sizes its socket buffers. */
+  static final Map<String, Object> KERNELS_BUFFERS =
+      Map.of("send.buffer.bytes", -1, "receive.buffer.bytes", -1);
+
   private static final int RATE_PER_SECOND = 1_000;
   private static final long LIMIT_NANOS = Duration.ofMinutes(2).toNanos();
 
@@ -47,9 +52,13 @@ final class Load {
     this.common = common;
   }
 
+  Admin admin() {
+    return Admin.create(with(Map.of()));
+  }
+
   /** Returns when its partitions are led: a producer that comes earlier may never get through. */
   void createTopic(String topic) throws Exception {
-    try (Admin admin = Admin.create(with(Map.of()))) {
+    try (Admin admin = admin()) {
       admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1))).all().get();
       long start = System.nanoTime();
       while (!isServed(admin, topic)) {
@@ -87,7 +96,7 @@ final class Load {
 
   /** Fails unless exactly so many records were appended to the topic. */
   void checkStored(String topic, long records) throws Exception {
-    try (Admin admin = Admin.create(with(Map.of()))) {
+    try (Admin admin = admin()) {
       var latest = new HashMap<TopicPartition, OffsetSpec>();
       var description = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
       for (var partition : description.partitions()) {
@@ -102,7 +111,7 @@ final class Load {
   }
 
   void deleteTopic(String topic) throws Exception {
-    try (Admin admin = Admin.create(with(Map.of()))) {
+    try (Admin admin = admin()) {
       admin.deleteTopics(List.of(topic)).all().get();
     }
   }
@@ -308,6 +317,7 @@ final class Load {
 
   private Map<String, Object> with(Map<String, Object> settings) {
     var all = new HashMap<>(settings);
+    all.putAll(KERNELS_BUFFERS);
     all.putAll(common);
     all.put("bootstrap.servers", bootstrap);
     return all;

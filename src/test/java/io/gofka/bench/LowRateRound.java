@@ -38,7 +38,7 @@ final class LowRateRound implements Round {
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
+    try (var cluster = TestHosts.cluster(settings, process)) {
       cluster.start();
       var topic = ReplicatedTopic.create(cluster, "steady");
       topic.awaitWhole();
@@ -96,12 +96,11 @@ final class LowRateRound implements Round {
   @Override
   public Map<Measure, Double> limits() throws Exception {
     int requests = Scale.of(1_500);
-    BareCost bare =
-        BareProduce.atIntervals(
-            ReplicatedTopic.NODES,
-            RECORDS_PER_REQUEST * SteadyProducer.RECORD_BYTES,
-            requests,
-            RECORDS_PER_REQUEST * SteadyProducer.INTERVAL_NANOS);
+    int requestBytes = RECORDS_PER_REQUEST * SteadyProducer.RECORD_BYTES;
+    BareCost bare;
+    try (var nodes = BareProduce.replicated(BareServer.Job.APPEND, 1, requestBytes)) {
+      bare = nodes.atIntervals(requests, RECORDS_PER_REQUEST * SteadyProducer.INTERVAL_NANOS);
+    }
     double micros = bare.serverCpuSeconds() * 1e6 / requests / RECORDS_PER_REQUEST;
     return Map.of(FRESH, micros, WARM, micros);
   }

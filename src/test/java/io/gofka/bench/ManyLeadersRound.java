@@ -88,7 +88,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
 
   private static Cluster nodes(BrokerSettings settings, Function<BrokerSettings, Broker> process) {
     BrokerSettings patient = settings.allowingInLog(LATE_STOP); // The table shows it.
-    return Cluster.combined(ReplicatedTopic.NODES, patient, process);
+    return TestHosts.cluster(patient, process);
   }
 
   private Map<Measure, Double> createAndFill(Admin admin, String bootstrap) throws Exception {

@@ -34,6 +34,11 @@ record MirrorRound(double gigabytes, int delaySeconds) implements Round {
   private static final long POLL_MS = 50;
   private static final Duration COPY_LIMIT = Duration.ofMinutes(30);
 
+  /** Fetches MirrorMaker's jars, before {@code bench/compare.sh} leaves the machine's network. */
+  public static void main(String[] args) {
+    FrameworkProcess.kafkasConnectors();
+  }
+
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {

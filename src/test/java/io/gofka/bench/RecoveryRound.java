@@ -30,12 +30,12 @@ final class RecoveryRound {
     try (Broker broker = fresh) {
       broker.prepare();
       broker.launch();
-      FirstAnswer.await(broker.port());
+      FirstAnswer.await(broker);
       fill(broker);
       broker.kill();
       long begin = System.nanoTime();
       broker.launch();
-      FirstAnswer.await(broker.port());
+      FirstAnswer.await(broker);
       fetchLast(broker);
       return Map.of(RECOVERY, (System.nanoTime() - begin) / 1e6);
     }

@@ -11,33 +11,39 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** A topic with a replica on each of three nodes, of which two must have what is acknowledged. */
 final class ReplicatedTopic {
   static final int NODES = 3;
 
   private final Cluster cluster;
+  private final Load load;
   private final String name;
 
-  private ReplicatedTopic(Cluster cluster, String name) {
+  private ReplicatedTopic(Cluster cluster, Load load, String name) {
+    this.load = load;
     this.cluster = cluster;
     this.name = name;
   }
 
   /** With one partition for each node. */
   static ReplicatedTopic create(Cluster cluster, String name) throws Exception {
-    return create(cluster, name, NODES, Map.of());
+    return create(cluster, new Load(cluster.bootstrap()), name, NODES, Map.of());
   }
 
   /** The nodes are the partitions' preferred leaders in turn, from node 1 on. */
   static ReplicatedTopic create(
-      Cluster cluster, String name, int partitions, Map<String, String> further) throws Exception {
+      Cluster cluster, Load load, String name, int partitions, Map<String, String> further)
+      throws Exception {
     Map<Integer, List<Integer>> assignments = new HashMap<>();
     for (int p = 0; p < partitions; p++) {
       var replicas = new ArrayList<Integer>();
@@ -48,14 +54,22 @@ final class ReplicatedTopic {
     }
     var configs = new HashMap<>(further);
     configs.put("min.insync.replicas", "2");
-    try (Admin admin = admin(cluster)) {
+    try (Admin admin = load.admin()) {
       admin.createTopics(List.of(new NewTopic(name, assignments).configs(configs))).all().get();
     }
-    return new ReplicatedTopic(cluster, name);
+    return new ReplicatedTopic(cluster, load, name);
   }
 
   String name() {
     return name;
+  }
+
+  void set(String key, String value) throws Exception {
+    var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+    try (Admin admin = load.admin()) {
+      admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+    }
   }
 
   /** The partition that a node preferably leads. */
@@ -69,7 +83,7 @@ final class ReplicatedTopic {
    */
   void awaitWhole() {
     cluster.start();
-    try (Admin admin = admin(cluster)) {
+    try (Admin admin = load.admin()) {
       Await.until(
           "all replicas of " + name + " are in sync and led as preferred",
           LONG_LIMIT,
@@ -79,8 +93,8 @@ final class ReplicatedTopic {
 
   /** Fails unless the topic has got exactly so many records, and all replicas are in sync now. */
   void check(long records) throws Exception {
-    new Load(cluster.bootstrap()).checkStored(name, records);
-    try (Admin admin = admin(cluster)) {
+    load.checkStored(name, records);
+    try (Admin admin = load.admin()) {
       TopicDescription topic = describe(admin);
       if (!isInSync(topic)) {
         throw new AssertionError("a replica is out of sync: " + topic);

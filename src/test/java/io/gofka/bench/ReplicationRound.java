@@ -37,7 +37,7 @@ final class ReplicationRound {
   /** Of three nodes that are well. */
   static Map<Measure, Double> runLatency(
       BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
+    try (var cluster = TestHosts.cluster(settings, process)) {
       cluster.start();
       var round = new ReplicationRound(cluster);
       round.latency();
@@ -48,7 +48,7 @@ final class ReplicationRound {
   /** One node after the other is stopped and started again. */
   static Map<Measure, Double> runRolling(
       BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
+    try (var cluster = TestHosts.cluster(settings, process)) {
       cluster.start();
       var round = new ReplicationRound(cluster);
       round.rollingRestart();

@@ -67,7 +67,7 @@ record RequestsRound(String size, int recordsPerRequest, double cpuGoal) impleme
   @Override
   public Map<Measure, Double> limits() throws IOException {
     int requestBytes = recordsPerRequest * WireProducers.RECORD_BYTES;
-    BareCost bare = BareProduce.atFullRate(1, requestBytes, Scale.of(250_000_000L));
+    BareCost bare = BareProduce.toOneNode(requestBytes, Scale.of(250_000_000L));
     return Map.of(
         rate("cold"), bare.megabytesPerSecond(),
         cost("cold"), bare.serverCpuPerGb(),

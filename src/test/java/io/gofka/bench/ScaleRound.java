@@ -126,7 +126,7 @@ final class ScaleRound {
     PageCache.empty(); // The disk may still be busy with what an earlier round has deleted.
     broker.prepare();
     broker.launch();
-    FirstAnswer.await(broker.port());
+    FirstAnswer.await(broker);
     try (Admin admin = admin()) {
       admin.describeCluster().nodes().get(); // The client's own start is no part of it.
       long begin = System.nanoTime();
@@ -160,7 +160,7 @@ final class ScaleRound {
   private double launchMs() throws Exception {
     long begin = System.nanoTime();
     broker.launch();
-    FirstAnswer.await(broker.port());
+    FirstAnswer.await(broker);
     try (Admin admin = admin()) {
       TOPICS.awaitEnds(admin, 1);
     }

@@ -47,7 +47,7 @@ record StartRound(Launch launch) implements Round {
     nodes.forEach(Broker::prepare);
     long begin = System.nanoTime();
     nodes.forEach(Broker::launch);
-    nodes.forEach(node -> FirstAnswer.await(node.port(), nodes.size()));
+    nodes.forEach(node -> FirstAnswer.await(node, nodes.size()));
     return Figures.sinceMs(begin);
   }
 

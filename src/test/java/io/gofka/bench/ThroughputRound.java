@@ -1,5 +1,6 @@
 package io.gofka.bench;
 
+import io.gofka.bench.BareServer.Job;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
@@ -11,103 +12,168 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One producer writes records of 1 KB to three replicas as fast as it can, from the nodes' start to
- * the end of their {@link WarmUp}. A window has 1 GB. Retention keeps the disk below about 12 GB.
+ * One producer writes records of 1 KB to three fresh nodes on the {@link TestHosts}, as fast as it
+ * can. The third GB counts, so the rows of all modes have the same load.
  */
-record ThroughputRound(FreshClusterRound first) implements Round {
+record ThroughputRound(Batching batching, Mode mode) implements Round {
+  enum Mode {
+    /** Then a consumer reads all records, and the producer goes on to the end of the warm-up. */
+    PLAIN("Plain"),
+    /** For clients and between nodes. Then a consumer reads all records. */
+    TLS("TLS"),
+    FSYNC("`flush.messages=1`");
+
+    private final String title;
+
+    Mode(String title) {
+      this.title = title;
+    }
+  }
+
+  private static final String THIRD = "the third GB";
+  private static final String WARM = "warm";
+  private static final String READ = "one consumer reads these 3 GB";
+
   private static final long PASS_BYTES = Scale.of(200_000_000L);
   private static final int PASSES_PER_GB = 5;
-  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(90);
+  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(60);
 
-  /** Of one replica of all partitions. No segment is full before the end of the third GB. */
+  /** Of one replica of all partitions. Retention keeps the disk below about 12 GB. */
   private static final long SEGMENTS_BYTES = 18 * PASS_BYTES;
 
   private static final long MIN_SEGMENT_BYTES = 1 << 20;
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
-  private String title(String state) {
-    return "Three nodes, " + first.batching().title() + ", " + state + ": ";
+  /** The leader decrypts a record, and encrypts it for two followers, which decrypt it. */
+  private static final int CIPHER_PASSES = 5;
+
+  private static final int BARE_PASSES = 2;
+
+  private String title(String phase) {
+    return mode.title + ", " + (phase.equals(READ) ? "" : batching.title() + ", ") + phase + ": ";
   }
 
-  private Measure rate(String state) {
-    return Measure.forInformation(title(state) + "rate", "records/s");
+  private Measure rate(String phase) {
+    return Measure.atLeast(title(phase) + "rate", "records/s", phase.equals(READ) ? 1.2 : 2);
   }
 
-  private Measure cost(String state) {
-    return Measure.atMost(title(state) + "processor time of all per GB", "s", 0.5);
+  private Measure cost(String phase) {
+    return Measure.atMost(title(phase) + "CPU per GB", "s", phase.equals(READ) ? 0.7 : 0.5);
   }
 
   @Override
-  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+  public Map<Measure, Double> run(BrokerSettings plain, Function<BrokerSettings, Broker> process)
       throws Exception {
-    BrokerSettings deleting = settings.with("log.retention.check.interval.ms", "5000");
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, deleting, process)) {
-      cluster.start();
-      int partitions = first.batching().partitions();
-      var topic = ReplicatedTopic.create(cluster, "replicated", partitions, retention(partitions));
-      topic.awaitWhole();
-      var results = new LinkedHashMap<>(first.produce(cluster, topic));
-
-      var producer = new Producer(cluster, topic, first.batching(), first.records());
-      producer.window(PASSES_PER_GB - 1); // The rest of the first GB.
-      WarmUp warmUp = WarmUp.run(WARM_UP_LIMIT, 2, () -> producer.window(PASSES_PER_GB));
-      WarmUp.Window third = warmUp.windows().get(1);
-      results.put(rate("the third GB"), third.records() / third.seconds());
-      results.putAll(third.cpu().per(gigabytes(third)).as(cost("the third GB")));
-      results.put(rate("warm"), warmUp.last().records() / warmUp.last().seconds());
-      results.putAll(warmUp.cpuAs(cost("warm"), gigabytes(warmUp.last())));
-      results.put(
-          Measure.forInformation(title("warm") + "written until then", "GB"),
-          producer.records * Load.RECORD_BYTES / 1e9);
-      return results;
+    BrokerSettings settings = plain.with("log.retention.check.interval.ms", "5000");
+    var client = new HashMap<String, Object>(Map.of("linger.ms", Batching.LINGER_MS));
+    if (mode == Mode.TLS) {
+      var tls = TlsSettings.forHosts(TestHosts.addresses());
+      settings = tls.forClientsAndNodes(settings);
+      client.putAll(tls.ofClient());
     }
+    try (var cluster = TestHosts.cluster(settings, process)) {
+      cluster.start();
+      if (mode == Mode.TLS) {
+        cluster.nodes().forEach(TlsSettings::checkPortForNodes);
+      }
+      var load = new Load(cluster.bootstrap(), client);
+      var topic =
+          ReplicatedTopic.create(cluster, load, "replicated", batching.partitions(), configs());
+      topic.awaitWhole();
+      return measure(new Clients(cluster, topic, load), topic);
+    }
+  }
+
+  private Map<Measure, Double> measure(Clients clients, ReplicatedTopic topic) throws Exception {
+    clients.produce();
+    clients.produce();
+    var results = new LinkedHashMap<>(figures(THIRD, clients.produce()));
+    if (mode != Mode.FSYNC) {
+      PageCache.empty();
+      clients.consume(); // For the page cache and the compilers.
+      results.putAll(figures(READ, clients.consume()));
+    }
+    if (mode == Mode.PLAIN) {
+      topic.set("retention.bytes", Long.toString(segmentBytes() / 16));
+      WarmUp warmUp = WarmUp.run(WARM_UP_LIMIT, 1, clients::produce);
+      results.putAll(figures(WARM, warmUp.last()));
+      results.putAll(warmUp.cpuAs(cost(WARM), gigabytes(warmUp.last())));
+    }
+    return results;
+  }
+
+  private Map<Measure, Double> figures(String phase, WarmUp.Window window) {
+    var results = new LinkedHashMap<Measure, Double>();
+    results.put(rate(phase), window.records() / window.seconds());
+    results.putAll(window.cpu().per(gigabytes(window)).as(cost(phase)));
+    return results;
+  }
+
+  private Map<Measure, Double> figures(String phase, BareCost bare) {
+    return Map.of(
+        rate(phase),
+        bare.megabytesPerSecond() * 1e6 / Load.RECORD_BYTES,
+        cost(phase),
+        bare.serverCpuPerGb());
   }
 
   private static double gigabytes(WarmUp.Window window) {
     return window.records() * Load.RECORD_BYTES / 1e9;
   }
 
-  private static Map<String, String> retention(int partitions) {
-    long segmentBytes =
-        Math.max(MIN_SEGMENT_BYTES, Math.min(MAX_SEGMENT_BYTES, SEGMENTS_BYTES / partitions));
-    return Map.of(
-        "segment.bytes", Long.toString(segmentBytes),
-        "retention.bytes", Long.toString(segmentBytes / 16),
-        "file.delete.delay.ms", "0");
+  private long segmentBytes() {
+    return Math.max(
+        MIN_SEGMENT_BYTES, Math.min(MAX_SEGMENT_BYTES, SEGMENTS_BYTES / batching.partitions()));
+  }
+
+  private Map<String, String> configs() {
+    var configs = new HashMap<String, String>();
+    configs.put("segment.bytes", Long.toString(segmentBytes()));
+    configs.put("file.delete.delay.ms", "0");
+    if (mode == Mode.FSYNC) {
+      configs.put("flush.messages", "1");
+    }
+    return configs;
   }
 
   @Override
   public Map<Measure, Double> limits() throws IOException {
-    BareCost bare = first.batching().limit();
-    var limits = new HashMap<>(first.limits(bare));
-    for (String state : new String[] {"the third GB", "warm"}) {
-      limits.put(rate(state), bare.megabytesPerSecond() * 1e6 / Load.RECORD_BYTES);
-      limits.put(cost(state), bare.serverCpuPerGb());
+    if (mode == Mode.FSYNC) {
+      try (var bare = batching.bare(Job.PIPELINE_AND_SYNC)) {
+        return figures(THIRD, bare.atFullRate(BARE_PASSES, PASS_BYTES));
+      }
+    }
+    double cipher = mode == Mode.TLS ? BareCipher.cpuSecondsPerGb() : 0;
+    var limits = new HashMap<Measure, Double>();
+    try (var bare = batching.bare(Job.PIPELINE)) {
+      BareCost produce = bare.atFullRate(BARE_PASSES, PASS_BYTES).withCipher(cipher, CIPHER_PASSES);
+      limits.putAll(figures(THIRD, produce));
+      limits.putAll(mode == Mode.PLAIN ? figures(WARM, produce) : Map.of());
+    }
+    try (var file = new BareFetch(TestHosts.network(), PASSES_PER_GB * PASS_BYTES)) {
+      limits.putAll(figures(READ, file.fromPageCache().withCipher(cipher, 1)));
     }
     return limits;
   }
 
-  private static final class Producer {
+  private final class Clients {
     private final Cluster cluster;
     private final ReplicatedTopic topic;
-    private final Batching batching;
     private final Load load;
     private long records;
 
-    Producer(Cluster cluster, ReplicatedTopic topic, Batching batching, long recordsBefore) {
+    Clients(Cluster cluster, ReplicatedTopic topic, Load load) {
       this.cluster = cluster;
       this.topic = topic;
-      this.batching = batching;
-      this.load = new Load(cluster.bootstrap(), Map.of("linger.ms", Batching.LINGER_MS));
-      this.records = recordsBefore;
+      this.load = load;
     }
 
-    /** The processor time includes the pauses between passes, in which the compilers go on. */
-    WarmUp.Window window(int passes) throws Exception {
+    /** 1 GB. The processor time includes the pauses between passes, in which compilers go on. */
+    WarmUp.Window produce() throws Exception {
       CpuTime before = CpuTime.of(cluster.nodes());
       long written = 0;
       double ms = 0;
-      for (int pass = 0; pass < passes; pass++) {
+      for (int pass = 0; pass < PASSES_PER_GB; pass++) {
         PageCache.empty();
         long begin = System.nanoTime();
         written += load.produce(topic.name(), PASS_BYTES, batching.bytes(), "none");
@@ -117,6 +183,15 @@ record ThroughputRound(FreshClusterRound first) implements Round {
       records += written;
       topic.check(records);
       return new WarmUp.Window(written, ms / 1e3, cpu);
+    }
+
+    /** All records that were produced. */
+    WarmUp.Window consume() {
+      CpuTime before = CpuTime.of(cluster.nodes());
+      long begin = System.nanoTime();
+      load.consume(topic.name(), records * Load.RECORD_BYTES);
+      return new WarmUp.Window(
+          records, Figures.sinceMs(begin) / 1e3, CpuTime.of(cluster.nodes()).minus(before));
     }
   }
 }

@@ -1,14 +1,12 @@
 package io.gofka.bench;
 
-import io.gofka.bench.mixed.Certificates;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ProcessStats;
-import io.gofka.system.process.TestFolders;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -66,7 +64,7 @@ final class TlsRound {
   /** The cipher, and the socket and the file without it. */
   static Map<Measure, Double> limits() throws Exception {
     double cipher = BareCipher.cpuSecondsPerGb();
-    double produce = BareProduce.atFullRate(1, BATCH_BYTES, PASS_BYTES).serverCpuPerGb();
+    double produce = BareProduce.toOneNode(BATCH_BYTES, PASS_BYTES).serverCpuPerGb();
     try (var file = new BareFetch(PASS_BYTES)) {
       return Map.of(
           PRODUCE, cipher + produce, CONSUME, cipher + file.fromPageCache().serverCpuPerGb());
@@ -76,36 +74,17 @@ final class TlsRound {
   private static Map<Measure, Double> run(
       BrokerSettings settings, Function<BrokerSettings, Broker> process, Extent extent)
       throws Exception {
-    Path folder = TestFolders.create("certificates");
-    var certificates = Certificates.writeTo(folder);
-    var trust =
-        Map.of(
-            "ssl.truststore.type",
-            "PEM",
-            "ssl.truststore.location",
-            certificates.trustStore().toString());
+    var tls = TlsSettings.forHosts(List.of("127.0.0.1"));
     BrokerSettings secured =
-        settings
-            // The processes of the tests name their listener PLAINTEXT.
-            .with("listener.security.protocol.map", "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT")
-            .with("inter.broker.listener.name", "PLAINTEXT")
-            .with("ssl.keystore.type", "PEM")
-            .with("ssl.keystore.location", certificates.keyStore().toString())
+        tls.forClients(settings)
             .with("socket.listen.backlog.size", "1024")
             .with("group.initial.rebalance.delay.ms", "0")
             .with("offsets.topic.num.partitions", "1");
-    for (var setting : trust.entrySet()) {
-      secured = secured.with(setting.getKey(), setting.getValue());
-    }
     try (Broker broker = process.apply(secured)) {
       broker.start();
-      var client = new HashMap<String, Object>(trust);
-      client.put("security.protocol", "SSL");
-      client.put("ssl.cipher.suites", BareCipher.SUITE);
+      var client = new HashMap<String, Object>(tls.ofClient());
       client.put("bootstrap.servers", broker.bootstrap());
       return new TlsRound(broker, client).measure(extent);
-    } finally {
-      TestFolders.delete(folder);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param name names the broker's folder and log file
  * @param heap the value of {@code -Xmx}
- * @param kafka broker settings by Kafka's names
+ * @param kafka broker settings by Kafka's names, and Gofka's settings below {@code server.cluster}
  * @param jvmOptions further options of the JVM
  * @param allowedInLog patterns of log lines that the test provokes on purpose
  * @param place in a cluster; empty for a broker that is alone

@@ -57,14 +57,15 @@ public final class FrameworkProcess implements AutoCloseable {
 
   /** A process with Kafka's own connectors, which only run with the jars of their release. */
   public static FrameworkProcess withKafkasConnectors(String name, String mainClass) {
-    return new FrameworkProcess(
-        name,
-        mainClass,
-        () ->
-            MavenJars.classPath(
-                "ch.qos.logback:logback-classic:1.2.13",
-                "org.apache.kafka:connect-mirror:" + CONNECTORS_VERSION,
-                "org.apache.kafka:connect-file:" + CONNECTORS_VERSION));
+    return new FrameworkProcess(name, mainClass, FrameworkProcess::kafkasConnectors);
+  }
+
+  /** Their class path. The first call needs the network. */
+  public static String kafkasConnectors() {
+    return MavenJars.classPath(
+        "ch.qos.logback:logback-classic:1.2.13",
+        "org.apache.kafka:connect-mirror:" + CONNECTORS_VERSION,
+        "org.apache.kafka:connect-file:" + CONNECTORS_VERSION);
   }
 
   /** Starts the process and does not wait. */

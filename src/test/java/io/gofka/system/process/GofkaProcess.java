@@ -119,15 +119,19 @@ public final class GofkaProcess extends BrokerProcess {
     yaml.append("  data_dir: \"").append(dataDir()).append("\"\n");
     settings.place().ifPresent(place -> yaml.append(yaml(place)));
     yaml.append("http.port: 0\n"); // Many nodes run on this machine.
-    yaml.append("kafka:\n");
+    var kafka = new StringBuilder("kafka:\n");
     if (!settings.kafka().containsKey("listeners")) {
-      yaml.append("  listeners: \"PLAINTEXT://").append(bootstrap()).append("\"\n");
+      kafka.append("  listeners: \"PLAINTEXT://").append(bootstrap()).append("\"\n");
     }
-    settings
-        .kafka()
-        .forEach(
-            (key, value) ->
-                yaml.append("  ").append(key).append(": \"").append(value).append("\"\n"));
+    for (var setting : settings.kafka().entrySet()) {
+      String line = setting.getKey() + ": \"" + setting.getValue() + "\"\n";
+      if (line.startsWith("server.cluster.")) {
+        yaml.append(line);
+      } else {
+        kafka.append("  ").append(line);
+      }
+    }
+    yaml.append(kafka);
     return yaml.toString();
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /**
  * One network namespace of Linux for each node, all on one bridge, with clients on the outside of
@@ -16,7 +17,8 @@ import java.util.TreeSet;
  *
  * <p>Needs root and iproute2, nothing else. Every host has a fixed hardware address and knows those
  * of the others without asking. A cut is a wrong address: what is sent to it goes to nobody, and
- * nobody is told, neither those who are connected nor those who connect.
+ * nobody is told, neither those who are connected nor those who connect. A delay is another address
+ * too, at which {@code delay.pl} takes the frames and passes them on later.
  *
  * <p>No interface in the machine's own namespace gets an address. Chromium watches those addresses,
  * and at each change it fails the waiting requests of other tests with ERR_NETWORK_CHANGED.
@@ -31,7 +33,6 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
   private final int network;
   private final SortedSet<Integer> nodes = new TreeSet<>();
   private Process delaying;
-  private int delayed;
   private final Thread onExit = new Thread(this::remove);
 
   private NetworkNamespaces(int network) {
@@ -81,20 +82,28 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
       in(id, "addr", "add", ip(id) + "/24", "dev", "eth0");
       in(id, "link", "set", "eth0", "up");
     }
-    for (int id : nodes) {
-      tell(id, OUTSIDE, hardware(OUTSIDE));
-      nodes.stream().filter(other -> other != id).forEach(other -> heal(id, other));
-      must(
-          "ip",
-          "neigh",
-          "replace",
-          ip(id),
-          "lladdr",
-          hardware(id),
-          "dev",
-          bridge(),
-          "nud",
-          "permanent");
+    nodes.forEach(id -> tellAllPaths(id, this::hardware));
+  }
+
+  /** Sets the hardware addresses between a node and each other host, in both directions. */
+  private void tellAllPaths(int node, IntFunction<String> hardware) {
+    tell(node, OUTSIDE, hardware.apply(OUTSIDE));
+    must(
+        "ip",
+        "neigh",
+        "replace",
+        ip(node),
+        "lladdr",
+        hardware.apply(node),
+        "dev",
+        bridge(),
+        "nud",
+        "permanent");
+    for (int other : nodes) {
+      if (other != node) {
+        tell(node, other, hardware.apply(other));
+        tell(other, node, hardware.apply(node));
+      }
     }
   }
 
@@ -170,19 +179,26 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
    * changes its order. By user space, since many kernels can't.
    */
   public void delay(int node, int delayMs, int jitterMs) {
-    must("ip", "link", "add", slowBridge(), "type", "bridge");
-    upWithoutAddress(slowBridge());
+    startDelay(delayMs, jitterMs);
+    tellAllPaths(node, this::delayedHardware);
+  }
+
+  /** Each packet between two hosts is on its way for so long, also from and to the clients. */
+  public void delayAll(double delayMs) {
+    startDelay(delayMs, 0);
+    nodes.forEach(id -> tellAllPaths(id, this::delayedHardware));
+  }
+
+  private void startDelay(double delayMs, int jitterMs) {
     try {
       delaying =
           new ProcessBuilder(
                   "perl",
                   Path.of(NetworkNamespaces.class.getResource("/system/delay.pl").toURI())
                       .toString(),
-                  slowBridge() + "a",
-                  slowBridge(),
-                  slowBridge() + "b",
+                  "gofka-slow" + network,
                   bridge(),
-                  Integer.toString(delayMs),
+                  Double.toString(delayMs),
                   Integer.toString(jitterMs))
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
@@ -192,27 +208,23 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException(e);
     }
-    delayed = node;
-    must("ip", "link", "set", link(node), "master", slowBridge());
   }
 
   private void endDelay() {
     if (delaying == null) {
       return;
     }
-    run("ip", "link", "set", link(delayed), "master", bridge());
-    delaying.destroyForcibly();
+    delaying.destroyForcibly().onExit().join(); // Its interface ends with it.
     delaying = null;
-    run("ip", "link", "delete", slowBridge());
   }
 
   /** Ends all that was done to the network. */
   public void healAll() {
-    endDelay();
     for (int id : nodes) {
-      nodes.stream().filter(other -> other != id).forEach(other -> heal(id, other));
+      tellAllPaths(id, this::hardware);
       run("ip", "netns", "exec", namespace(id), "tc", "qdisc", "delete", "dev", "eth0", "root");
     }
+    endDelay();
   }
 
   private void tell(int node, int about, String hardware) {
@@ -229,10 +241,6 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
     return "gofka-br" + network;
   }
 
-  private String slowBridge() {
-    return "gofka-slow" + network;
-  }
-
   private String link(int node) {
     return "gofka-" + network + "-" + node;
   }
@@ -247,6 +255,10 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
 
   private String hardware(int host) {
     return String.format("02:77:00:00:%02x:%02x", network, host);
+  }
+
+  private String delayedHardware(int host) {
+    return hardware(host).replaceFirst("02:77", "02:78");
   }
 
   private static void must(String... command) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ class NetworkNamespacesIT {
 
   @Test
   @Needs(Need.NETWORK_NAMESPACES)
-  void connectionsAreCutInOneDirectionAndInBothAndAreLate() {
+  void connectionsAreCutInOneDirectionAndInBothAndAreLate() throws IOException {
     List<String> listen = List.of("perl", "-MIO::Socket::INET", "-e", SERVER);
     try (var hosts = NetworkNamespaces.create(3);
         var server = ForkedProcess.start(hosts.on(2, listen), Map.of(), null)) {
@@ -70,6 +72,13 @@ class NetworkNamespacesIT {
       assertTrue(connects(hosts, 1, 2, LIMIT));
       assertTrue(System.nanoTime() - begin >= Duration.ofMillis(400).toNanos());
       assertEquals(List.of(), addressesOfTheMachine(hosts));
+      hosts.healAll();
+
+      hosts.delayAll(200);
+      begin = System.nanoTime();
+      new Socket(hosts.address(2), PORT).close();
+      assertTrue(connects(hosts, 3, 2, LIMIT));
+      assertTrue(System.nanoTime() - begin >= Duration.ofMillis(800).toNanos());
       hosts.healAll();
       assertTrue(connects(hosts, 1, 2, LIMIT));
     }

@@ -120,7 +120,12 @@ final class HeldRecord implements Step {
       stopAtMs = task.now().nowMs() + MAX_STANDSTILL_MS;
     } else if (task.now().nowMs() >= stopAtMs) {
       throw new StoreException(
-          "Task %s stops: %s, and start again".formatted(task.id, causeAndRemedy), null);
+          "Task %s stops: %s, and start again%s"
+              .formatted(
+                  task.id,
+                  causeAndRemedy,
+                  canWait ? ". After an outage, starting again is enough" : ""),
+          null);
     }
   }
 

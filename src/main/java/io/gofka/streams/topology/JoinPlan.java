@@ -587,11 +587,13 @@ public final class JoinPlan {
 
   /**
    * Whether the awaited results arrive although the input of a delayed stream is held back. Another
-   * held input could stop them.
+   * held input could stop them, unless the two streams need no common lane.
    */
   public boolean canHoldInput(Delayed way) {
+    Set<Lane> own = reached(Stream.of(way), this::needs);
     return delayed.stream()
         .filter(Delayed::isPlain)
+        .filter(other -> !Collections.disjoint(own, reached(Stream.of(other), this::needs)))
         .allMatch(other -> origins(other).equals(origins(way)));
   }
 

@@ -410,15 +410,20 @@ class DelayedStreamTest {
   @Test
   void resultOfACallThatIsNotPlainStopsTheTaskIfItsInputCannotWait() {
     OwnedTask owner = started(withTwoInputsToHold());
+    owner.fetch("other");
     owner.fetch("in", "k=X@5");
 
     assertStops(() -> owner.runWithCalls(Task.Mode.ALL), "AtomicReference");
   }
 
   private static Streams withTwoInputsToHold() {
-    Streams version = counting(DelayedStreamTest::calling, 1);
-    withOwnCount(
-        version.stream(Topic.ofStrings("other")).map(DelayedStreamTest::mixed), "other-moved");
+    Streams version = Streams.named("app").onFailure(FailurePolicy.skip().retries(0));
+    var in = calling(version.stream(IN));
+    var other = version.stream(Topic.ofStrings("other")).map(DelayedStreamTest::mixed);
+    var moved = in.merge(other).map(value -> "").withCodec(TEXT).repartition("moved");
+    var counts = moved.aggregate("n", Aggregate.count());
+    List.of(in, other)
+        .forEach(each -> each.leftJoin(counts, (value, count) -> value + ":" + count).to(OUT));
     return version;
   }
 

@@ -71,7 +71,7 @@
  *
  * <p>If records are left in the topic of a removed {@code keyBy}, the new version stops about a
  * minute after the last old instance. A version that you roll back may leave records in its own new
- * topic. The old instances stop if their own outputs or state would lack these records. Otherwise
+ * topic. The old instances stop if their own outputs or state may lack these records. Otherwise
  * they go on, name the topic in {@code status().problem()}, and refuse their next start.
  */
 package io.gofka.streams;

@@ -111,6 +111,10 @@ public record Graph(
    * Whether the records of a topic lead to an output or a state that the other version has, too.
    */
   public boolean leadsToResultsOf(Graph other, String topic) {
+    if (vertices.isEmpty()) {
+      // A very large version is read without its vertices, so its topics may lead anywhere.
+      return internalTopics().contains(topic);
+    }
     Set<String> topics = new HashSet<>(Set.of(topic));
     Set<Integer> reached = new HashSet<>();
     for (Vertex vertex : vertices.stream().sorted(Comparator.comparingInt(Vertex::id)).toList()) {

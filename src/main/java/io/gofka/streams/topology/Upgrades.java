@@ -211,7 +211,8 @@ public final class Upgrades {
 
   /**
    * @param waiting how many records wait, for those of the {@link #unreadTopics} that have any
-   * @throws GofkaException.Refused unless an earlier upgrade on release 0.2.0 has left them
+   * @throws GofkaException.Refused unless an earlier upgrade on release 0.2.0 has left them, and no
+   *     result of this version lacks them
    */
   public void checkWaiting(Map<String, Long> waiting) {
     if (waiting.keySet().stream().anyMatch(this::mustBeEmpty)) {
@@ -222,6 +223,7 @@ public final class Upgrades {
   /** Release 0.2.0, which has stored no codecs, has let upgrades abandon records. */
   private boolean mustBeEmpty(String topic) {
     return versions.get(versions.size() - 1).internalTopics().contains(topic)
+        || versions.stream().anyMatch(version -> version.leadsToResultsOf(next, topic))
         || unused().stream()
             .anyMatch(
                 name ->

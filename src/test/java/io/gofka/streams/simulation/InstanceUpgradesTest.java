@@ -340,6 +340,32 @@ class InstanceUpgradesTest {
     assertEquals(Optional.empty(), old.status().problem());
   }
 
+  /**
+   * With another condition in its filter, the withdrawn version would have diverted the records.
+   */
+  @Test
+  void versionThatNeedsNoRecordOfAWithdrawnBranchGoesOnOnceTheTopicIsDeleted() {
+    Consumer<Streams> copying = app -> app.stream(IN).filter(value -> true).to(OUT);
+    RunningStreams old = start(copying);
+    start(
+        app -> {
+          var in = app.stream(IN);
+          in.filter(value -> true).to(OUT);
+          in.repartition("a").map(value -> "" + Long.parseLong(value)).to(OUT);
+        });
+    send(10, "bad");
+    latest.kill();
+    awaitCheckOfUnusedTopics();
+    awaitCheckOfUnusedTopics();
+    assertStops(old, "To drop the records, delete the topic");
+
+    cluster.delete(Shop.NAME + ".a.repartition");
+    start(copying);
+    awaitCheckOfUnusedTopics();
+    send(10, "more");
+    assertEquals(20, written);
+  }
+
   private void sendToPartitionZero(Topic<String, String> topic, String value) {
     for (int key = 0; key < 10; key++) {
       EncodedRecord record =

@@ -193,7 +193,11 @@ public interface Streams {
     throw OwnTypes.refuse("Streams", "Streams.named");
   }
 
-  /** No window or timer {@linkplain #waitForWriters waits} for the application of this name. */
+  /**
+   * No window or timer {@linkplain #waitForWriters waits} for the application of this name. The
+   * system property {@code gofka.streams.ignore.writers} or else the environment variable {@code
+   * GOFKA_STREAMS_IGNORE_WRITERS} adds names, separated by commas.
+   */
   default Streams ignoreWriter(String application) {
     throw OwnTypes.refuse("Streams", "Streams.named");
   }
@@ -214,6 +218,23 @@ public interface Streams {
    * the largest of those that it comes from.
    */
   Streams partitions(String name, int partitions);
+
+  /**
+   * Declares that the records of this input need no records of other partitions. By default, an
+   * instance stops if a join or state may miss records of a key in another partition. Declare it if
+   * such records are dropped by {@code mapAsync}, a join or a processor, which the check can't run.
+   * If the declaration is false, results are wrong without a warning.
+   *
+   * <p>A join or state is still checked unless all its inputs are declared. It is always checked if
+   * it also gets records from a repartition topic.
+   *
+   * <p>The system property {@code gofka.streams.trust.partitioning} or else the environment
+   * variable {@code GOFKA_STREAMS_TRUST_PARTITIONING} adds topics, separated by commas. {@link
+   * TestDriver} ignores both.
+   */
+  default Streams trustPartitioning(Topic<?, ?> input) {
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
 
   /** Operators, state and internal topics, as text for people. */
   String describe();

@@ -111,4 +111,17 @@ class MisplacedKeysTest {
             .getMessage();
     assertTrue(message.contains("in 2 partitions of app.rows.changelog"), message);
   }
+
+  @Test
+  void trustedTopicIsCheckedOnlyInAJoinWithAnotherTopic() {
+    var in = app.trustPartitioning(IN).stream(IN);
+    in.aggregate("n", Aggregate.count());
+    in.join(app.table(ROWS), String::concat).to(OUT);
+    start(
+        IN.record("b", "").partition(0),
+        IN.record("b", "").partition(2),
+        ROWS.record("a", "y").partition(0));
+
+    assertStopsAt(IN.record("a", "x"), "GOFKA_STREAMS_TRUST_PARTITIONING=in,rows ");
+  }
 }

@@ -160,7 +160,7 @@ final class WriterStatus implements StatusFeed.Listener {
               TimeWait.toSecond(ranAtMs),
               TimeWait.toSecond(goneAtMs(topic, heardAtMs)));
     }
-    return "The wait ends when %s goes on; see: gofka streams %1$s. If only its wall-clock timers write there, set app.ignoreWriter(…)"
+    return "The wait ends when %s goes on; see: gofka streams %1$s. If only its wall-clock timers write there, set app.ignoreWriter(…) or GOFKA_STREAMS_IGNORE_WRITERS=%1$s"
         .formatted(application);
   }
 }

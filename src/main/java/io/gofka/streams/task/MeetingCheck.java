@@ -155,12 +155,13 @@ final class MeetingCheck {
         Stream.concat(meeting.own().stream(), meeting.partners().stream()).distinct().toList();
     List<Source<?, ?>> foreign = topics.stream().filter(sample::hasForeignKeys).toList();
     return new StoreException(
-        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. A filter for such records counts only before any mapAsync, join or state. Add .repartition(name) to %s, and give new names to the state that is computed from it, or compute everything again after: gofka streams reset %s"
+        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. If mapAsync, a join or a processor drops such records, set app.trustPartitioning(…) or GOFKA_STREAMS_TRUST_PARTITIONING=%s to go on with the stored state. Otherwise the records have to move. Add .repartition(name) to %s, and give new names to the state that is computed from it; the state of a stream then begins empty. Or add it, and compute everything again after: gofka streams reset %s"
             .formatted(
                 task.id,
                 StepRunner.place(task.step),
                 where,
                 node,
+                topics.stream().map(Source::topicName).collect(Collectors.joining(",")),
                 (foreign.isEmpty() ? topics : foreign)
                     .stream().map(Source::name).collect(Collectors.joining(" and to ")),
                 task.layout().topology().name()),

@@ -55,6 +55,7 @@ public final class Description implements Streams {
   private final Set<String> topicsRead = new HashSet<>();
   private final Map<String, TopicUses> uses = new LinkedHashMap<>();
   private final Set<String> inputNames = new HashSet<>();
+  private final Set<String> trustedTopics = new HashSet<>();
   private boolean requiresKeys;
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
   private TimeSettings time = TimeSettings.DEFAULT;
@@ -216,7 +217,7 @@ public final class Description implements Streams {
   @Override
   public Streams ignoreWriter(String application) {
     requireOpen();
-    time = time.ignoring(checkedApplication(application));
+    time = time.ignoring(List.of(checkedApplication(application)));
     return this;
   }
 
@@ -235,6 +236,13 @@ public final class Description implements Streams {
           ofName + " can't have " + count + " partitions: it needs at least one");
     }
     partitions.put(checked(ofName), count);
+    return this;
+  }
+
+  @Override
+  public Streams trustPartitioning(Topic<?, ?> input) {
+    requireOpen();
+    trustedTopics.add(input.name());
     return this;
   }
 
@@ -298,6 +306,7 @@ public final class Description implements Streams {
         Map.copyOf(partitions),
         policy,
         requiresKeys,
+        Set.copyOf(trustedTopics),
         time);
   }
 

@@ -87,7 +87,9 @@ public final class Placement {
               .toList();
       List<TableView<?, ?, ?>> tables = new ArrayList<>();
       others.forEach(other -> tableOf(other).ifPresent(tables::add));
-      if (!input.isLookup() && (keepsStateOfKey || !partners.isEmpty())) {
+      boolean isTrusted =
+          Stream.concat(own.stream(), partners.stream()).allMatch(topology::isTrusted);
+      if (!input.isLookup() && !isTrusted && (keepsStateOfKey || !partners.isEmpty())) {
         meetings.put(new Port(node, port), new Meeting(own, partners, tables, keepsStateOfKey));
       }
     }

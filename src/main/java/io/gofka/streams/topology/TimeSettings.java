@@ -4,6 +4,7 @@ import io.gofka.common.Units;
 import io.gofka.common.http.Variables;
 import io.gofka.streams.operator.Times;
 import java.util.HashSet;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -66,9 +67,9 @@ public record TimeSettings(
     return new TimeSettings(idleAfterMs, maxAheadMs, durationMs, ignoredWriters, writesHeader);
   }
 
-  TimeSettings ignoring(String writer) {
+  TimeSettings ignoring(List<String> writers) {
     Set<String> all = new HashSet<>(ignoredWriters);
-    all.add(writer);
+    all.addAll(writers);
     return new TimeSettings(idleAfterMs, maxAheadMs, writerWaitMs, Set.copyOf(all), writesHeader);
   }
 

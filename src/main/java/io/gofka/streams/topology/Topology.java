@@ -25,6 +25,7 @@ public final class Topology {
   private final Map<String, Integer> wantedPartitions;
   private final HandlerPolicy policy;
   private final boolean requiresKeys;
+  private final Set<String> trustedTopics;
   private final TimeSettings time;
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
@@ -45,6 +46,7 @@ public final class Topology {
       Map<String, Integer> wantedPartitions,
       HandlerPolicy policy,
       boolean requiresKeys,
+      Set<String> trustedTopics,
       TimeSettings time) {
     this.name = name;
     this.nodes = nodes;
@@ -53,6 +55,7 @@ public final class Topology {
     this.wantedPartitions = wantedPartitions;
     this.policy = policy;
     this.requiresKeys = requiresKeys;
+    this.trustedTopics = trustedTopics;
     this.time = time;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
@@ -157,17 +160,46 @@ public final class Topology {
     return requiresKeys;
   }
 
+  /** See {@link io.gofka.streams.Streams#trustPartitioning}. */
+  boolean isTrusted(Source<?, ?> source) {
+    return trustedTopics.contains(source.topicName());
+  }
+
   public TimeSettings time() {
     return time;
   }
 
-  /** See {@link TimeSettings#withDefaultsOf}. */
+  /** Adds the settings that system properties and environment variables can give. */
   public Topology withDefaultsOf(Variables variables) {
-    TimeSettings changed = time.withDefaultsOf(variables);
-    return changed.equals(time)
+    TimeSettings changed =
+        time.withDefaultsOf(variables)
+            .ignoring(
+                namesIn(variables, "gofka.streams.ignore.writers", "GOFKA_STREAMS_IGNORE_WRITERS"));
+    Set<String> trusted = new HashSet<>(trustedTopics);
+    trusted.addAll(
+        namesIn(variables, "gofka.streams.trust.partitioning", "GOFKA_STREAMS_TRUST_PARTITIONING"));
+    return changed.equals(time) && trusted.equals(trustedTopics)
         ? this
         : new Topology(
-            name, nodes, names, globalTables, wantedPartitions, policy, requiresKeys, changed);
+            name,
+            nodes,
+            names,
+            globalTables,
+            wantedPartitions,
+            policy,
+            requiresKeys,
+            trusted,
+            changed);
+  }
+
+  private static List<String> namesIn(Variables variables, String property, String variable) {
+    Variables.Variable list = variables.first(property, variable).orElse(null);
+    List<String> found = list == null ? List.of() : List.of(list.value().split("\\s*,\\s*", -1));
+    if (!found.stream().allMatch(each -> each.matches("[\\w.-]+"))) {
+      throw new IllegalArgumentException(
+          "%s takes names, separated by commas; not '%s'".formatted(list.name(), list.value()));
+    }
+    return found;
   }
 
   public TimedOutputs outputs() {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -317,14 +318,35 @@ class ForeignPartitionerTest {
     assertEquals(List.of("missed"), scene.output);
   }
 
-  @Test
-  void aggregateStopsIfOnlyACallCouldTellWhetherTheOtherRecordsReachIt() {
-    withoutNoise(app.stream(IN).mapAsync(1, value -> Uni.createFrom().item(value)), "filter")
-        .aggregate("n", count());
+  @ParameterizedTest
+  @ValueSource(strings = {"mapAsync", "join", "process"})
+  void recordsThatOnlyTheirOwnTaskCanDropStopAnAggregateUntilTheTopicsAreTrusted(String operator) {
+    KeyedStream<String, String> all = app.stream(IN);
+    KeyedStream<String, String> kept =
+        switch (operator) {
+          case "mapAsync" ->
+              withoutNoise(all.mapAsync(1, value -> Uni.createFrom().item(value)), "filter");
+          case "join" -> all.leftJoin(app.table(ROWS), (value, row) -> unlessNoise(value));
+          default ->
+              all.process(
+                  "p",
+                  Codec.int64(),
+                  (value, key) -> Optional.ofNullable(unlessNoise(value)).ifPresent(key::emit));
+        };
+    kept.aggregate("n", count()).changes().map(n -> "" + n.after()).to(OUT);
+    startThree(app);
+    write(IN, Partitioner.THIRD, 0, 1);
     scene.send(IN.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
     write(IN, Partitioner.THIRD, 0, 1);
+    scene.pass(30);
+    scene.assertAllStop("GOFKA_STREAMS_TRUST_PARTITIONING=in ");
+    assertEquals(List.of("1"), scene.output);
+
+    scene.closeAll();
+    scene.environment = Map.of("GOFKA_STREAMS_TRUST_PARTITIONING", "in");
     startThree(app);
 
-    scene.assertAllStop("counts only before any mapAsync");
+    scene.assertRuns();
+    assertEquals(List.of("1", "2"), scene.output);
   }
 }

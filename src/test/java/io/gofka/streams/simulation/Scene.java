@@ -12,6 +12,7 @@ import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.http.Variables;
 import io.gofka.simulation.World;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
@@ -44,6 +45,7 @@ final class Scene {
   final List<String> output = new ArrayList<>();
 
   Position startAt = Position.earliest();
+  Map<String, String> environment = Map.of();
   Set<String> mayHaveLostState = Set.of();
   private final List<Started> instances = new ArrayList<>();
 
@@ -72,7 +74,7 @@ final class Scene {
   Started start(Streams app, Store store) {
     var process =
         new SimulatedProcess("i" + instances.size(), world, cluster.faults(), (any, what) -> {});
-    Topology topology = Description.of(app).finish();
+    Topology topology = Description.of(app).finish().withDefaultsOf(new Variables(environment));
     cluster.changelogs().add(topology);
     RunningStreams running =
         Instance.start(

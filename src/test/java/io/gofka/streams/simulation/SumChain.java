@@ -11,6 +11,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.http.Variables;
 import io.gofka.simulation.World;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.RunningStreams;
@@ -33,6 +34,7 @@ final class SumChain {
   private final Map<String, SimulatedCluster> clusters = new HashMap<>();
   private final Map<String, Instances> instances = new HashMap<>();
   long sent;
+  Map<String, String> environment = Map.of();
 
   SumChain() {
     Stream.of("in", "mid", "copy", "out", "late")
@@ -71,7 +73,8 @@ final class SumChain {
         instances
             .computeIfAbsent(name, any -> new Instances(clusterOf(name)))
             .add(0, false, 1, false);
-    machine.start(process -> Description.of(app).finish());
+    machine.start(
+        process -> Description.of(app).finish().withDefaultsOf(new Variables(environment)));
     return machine.life().orElseThrow().running;
   }
 

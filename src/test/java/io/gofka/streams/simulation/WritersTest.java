@@ -332,6 +332,24 @@ class WritersTest {
     assertCompleteAt("09:13");
   }
 
+  /** Until 09:04, the writer and its input are the same as in the test above. */
+  @Test
+  void variableEndsTheWaitOfAnUnchangedReaderForResultsOfWallClockTimers() {
+    Streams app = Streams.named("first");
+    app.stream(numbers("in")).process("p", Codec.int64(), new TimerFirst()).to(numbers("mid"));
+    chain.send(0, at("02:00"));
+    chain.start(app);
+    chain.start(second);
+    chain.runUntil("09:09");
+    assertEquals(0, chain.total("out"));
+    assertStatus("GOFKA_STREAMS_IGNORE_WRITERS=first");
+
+    chain.stop("second");
+    chain.environment = Map.of("GOFKA_STREAMS_IGNORE_WRITERS", "other, first");
+    chain.start(second);
+    assertCompleteAt("09:13");
+  }
+
   @Test
   void writerWhoseOffsetsAreSetBackIsAwaitedAndOnlyItsRepeatsAreLate() {
     Streams copier = Streams.named("first");

@@ -58,4 +58,13 @@ class TimeSettingsTest {
   void writerIsAwaitedForAnHourByDefault() {
     assertEquals(3_600_000, TimeSettings.DEFAULT.writerWaitMs());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gofka.streams.ignore.writers", "gofka.streams.trust.partitioning"})
+  void badListIsRefusedByName(String property) {
+    properties.setProperty(property, "a;b");
+    var refused = assertThrows(IllegalArgumentException.class, () -> idleAfterMs(Map.of()));
+
+    assertEquals(property + " takes names, separated by commas; not 'a;b'", refused.getMessage());
+  }
 }

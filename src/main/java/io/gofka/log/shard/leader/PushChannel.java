@@ -29,6 +29,7 @@ final class PushChannel {
   static final int MESSAGE_BYTES = 512 * 1024;
 
   private final int followerId;
+  private final SharedWindow sharedWindow = new SharedWindow();
   private final Deque<PushFeed> lagging = new ArrayDeque<>();
   private final Set<PushFeed> watermarksDue = new LinkedHashSet<>();
   private List<LeaderMessage> outgoing = new ArrayList<>();
@@ -52,6 +53,10 @@ final class PushChannel {
 
   int followerId() {
     return followerId;
+  }
+
+  SharedWindow sharedWindow() {
+    return sharedWindow;
   }
 
   boolean hasRoomFor(int more) {

@@ -10,15 +10,20 @@ import java.util.Deque;
  * records.
  */
 final class PushFeed {
-  /** Limit for one partition and follower; the last push may exceed it. */
+  /**
+   * What each partition may have in flight to a follower, whatever the other partitions do. More is
+   * borrowed from the {@link SharedWindow}. The last push may exceed the window.
+   */
   static final int WINDOW_BYTES = 1 << 20;
 
   private final ShardPartition partition;
   private final int followerId;
   private final int leaderEpoch;
   private final long session;
+  private final SharedWindow shared;
   private final Deque<Sent> unacknowledged = new ArrayDeque<>();
   private long unacknowledgedBytes;
+  private long borrowedBytes;
   private long nextOffset;
   private boolean queued;
   private boolean reading;
@@ -30,7 +35,13 @@ final class PushFeed {
   private record Sent(long endOffset, int bytes) {}
 
   PushFeed(
-      ShardPartition partition, int followerId, int leaderEpoch, long session, long fromOffset) {
+      ShardPartition partition,
+      int followerId,
+      int leaderEpoch,
+      long session,
+      long fromOffset,
+      SharedWindow shared) {
+    this.shared = shared;
     this.partition = partition;
     this.followerId = followerId;
     this.leaderEpoch = leaderEpoch;
@@ -60,24 +71,46 @@ final class PushFeed {
   }
 
   boolean hasRoomFor(int bytes) {
-    return unacknowledgedBytes == 0 || unacknowledgedBytes + bytes <= WINDOW_BYTES;
+    return unacknowledgedBytes == 0 || unacknowledgedBytes + bytes <= windowBytes();
   }
 
   /** Whether the window is full, so that the follower has to acknowledge something first. */
   boolean isFull() {
-    return unacknowledgedBytes >= WINDOW_BYTES;
+    return unacknowledgedBytes >= windowBytes();
+  }
+
+  private long windowBytes() {
+    return WINDOW_BYTES + (mayBeThrottled() ? 0 : shared.allowedBytes(borrowedBytes));
+  }
+
+  /**
+   * A throttled follower keeps the pushes in memory until its quota allows them. Too many waiting
+   * pushes would pause the stream for all partitions.
+   */
+  private boolean mayBeThrottled() {
+    return partition.config().followerThrottled().contains(partition.id().partition(), followerId)
+        && !partition.image().isr().contains(followerId);
+  }
+
+  /** A full window counts as one borrowed byte, so that the other partitions leave it a share. */
+  private void updateBorrowed() {
+    long now = ended ? 0 : Math.max(0, unacknowledgedBytes - WINDOW_BYTES + 1);
+    shared.onBorrowed(borrowedBytes, now);
+    borrowedBytes = now;
   }
 
   void pushed(long endOffset, int bytes) {
     nextOffset = endOffset;
     unacknowledgedBytes += bytes;
     unacknowledged.add(new Sent(endOffset, bytes));
+    updateBorrowed();
   }
 
   void acked(long endOffset) {
     while (!unacknowledged.isEmpty() && unacknowledged.peek().endOffset() <= endOffset) {
       unacknowledgedBytes -= unacknowledged.poll().bytes();
     }
+    updateBorrowed();
   }
 
   /**
@@ -110,6 +143,7 @@ final class PushFeed {
 
   void end() {
     ended = true;
+    updateBorrowed();
   }
 
   /** Whether these values are new to the follower; the caller is going to send them. */

@@ -100,7 +100,14 @@ public final class ShardPush {
   void begin(
       ShardPartition partition, int followerId, int leaderEpoch, long session, long fromOffset) {
     end(partition, followerId);
-    PushFeed feed = new PushFeed(partition, followerId, leaderEpoch, session, fromOffset);
+    PushFeed feed =
+        new PushFeed(
+            partition,
+            followerId,
+            leaderEpoch,
+            session,
+            fromOffset,
+            channel(followerId).sharedWindow());
     feed.markSent(partition.log().highWatermark(), partition.log().logStartOffset());
     feeds.computeIfAbsent(partition, key -> new ArrayList<>(2)).add(feed);
     goOn(channel(followerId), feed);

@@ -149,16 +149,6 @@ class ReplicatedShardsTest {
   }
 
   @Test
-  void onePartitionHasNoMoreUnderWayThanItsWindow() {
-    TopicIdPartition t = cluster.lead("t", 1, 1, 1, 2, 3);
-    connectAll();
-    cluster.fill(t, 3 << 20, 100 * KIB);
-    cluster.work();
-    assertTrue(
-        bytesTo(2) <= PushFeed.WINDOW_BYTES + ShardPush.CHUNK_BYTES, () -> bytesTo(2) + " bytes");
-  }
-
-  @Test
   void whoIsFarBehindLeavesRoomForWhoIsNear() {
     List<TopicIdPartition> far =
         IntStream.range(0, 8).mapToObj(i -> cluster.lead("far" + i, 1, 1, 1)).toList();

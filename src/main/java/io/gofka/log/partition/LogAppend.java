@@ -40,7 +40,7 @@ public final class LogAppend {
   private boolean lent;
 
   /**
-   * @param batches with their offsets, contiguous in one buffer
+   * @param batches with their offsets; they may lie in several buffers
    * @param segment to which they are appended
    */
   LogAppend(
@@ -57,6 +57,37 @@ public final class LogAppend {
     this.position = segment.sizeBytes();
     this.preparation = preparation;
     this.file = segment.isOpen() ? segment.file().retain() : null;
+    if (contiguousEnd(batches, 0) < batches.size()) {
+      this.batches = new ArrayList<>(batches);
+      this.parts = contiguousParts(batches);
+    }
+  }
+
+  private static List<ByteBuf> contiguousParts(List<RecordBatch> batches) {
+    List<ByteBuf> found = new ArrayList<>();
+    int from = 0;
+    while (from < batches.size()) {
+      int end = contiguousEnd(batches, from);
+      List<RecordBatch> part = batches.subList(from, end);
+      RecordBatch last = batches.get(end - 1);
+      found.add(bytes(part, last.start() + last.sizeInBytes() - part.get(0).start()));
+      from = end;
+    }
+    return found;
+  }
+
+  /** The index after the batches that follow each other in one buffer, from {@code from} on. */
+  @SuppressWarnings("ReferenceEquality") // Buffers with equal content are still two buffers.
+  private static int contiguousEnd(List<RecordBatch> batches, int from) {
+    for (int i = from + 1; i < batches.size(); i++) {
+      RecordBatch before = batches.get(i - 1);
+      RecordBatch batch = batches.get(i);
+      if (batch.bytes() != before.bytes()
+          || batch.start() != before.start() + before.sizeInBytes()) {
+        return i;
+      }
+    }
+    return batches.size();
   }
 
   /** Appends more batches, from a buffer of their own. */

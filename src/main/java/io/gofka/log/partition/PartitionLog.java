@@ -349,7 +349,7 @@ public final class PartitionLog {
    * epochs. Takes as many as fit into one write. {@link #mustAnnounceGaps} has to be called before.
    * The batches are part of the log only after {@link #commit}.
    *
-   * @param batches checked, see {@code BatchesWithOffsets}; contiguous in one buffer
+   * @param batches checked, see {@code BatchesWithOffsets}; they may lie in several buffers
    * @param timestampMs wall clock
    */
   public LogAppend beginWithOffsets(List<RecordBatch> batches, long timestampMs)

@@ -210,10 +210,15 @@ public final class FollowerReplica {
 
   /** The oldest {@link Append} is complete. */
   public List<Effect> onAppended(long nowMs) {
-    if (appending == 0) {
+    return onAppended(1, nowMs);
+  }
+
+  /** The oldest {@code count} appends are complete, and share an acknowledgement. */
+  public List<Effect> onAppended(int count, long nowMs) {
+    if (appending < count) {
       throw new IllegalStateException("no append in progress for " + name());
     }
-    appending--;
+    appending -= count;
     List<Effect> effects = new ArrayList<>(2);
     if (state == State.FOLLOWING) {
       acknowledge(nowMs, effects);

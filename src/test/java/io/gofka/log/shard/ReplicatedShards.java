@@ -124,7 +124,7 @@ public final class ReplicatedShards {
     }
 
     /** From the next start on, the shard reaches the disk through this wrapper. */
-    void use(Disk wrapper) {
+    public void use(Disk wrapper) {
       access = wrapper;
     }
 

@@ -41,6 +41,7 @@ public final class FollowerAppends {
    * begun in the log.
    *
    * @param followed the role in which the records were received
+   * @param pushes written and synced together, see {@link FollowedPartition#takePushesWith}
    * @param fromOffset where the log has to end so that they continue it
    * @param done called with whether all records are in the log, as durable as the topic requires
    * @throws ApiException CORRUPT_MESSAGE, OFFSET_OUT_OF_RANGE when the records are invalid; nothing
@@ -49,26 +50,20 @@ public final class FollowerAppends {
   void append(
       ShardPartition partition,
       FollowedPartition followed,
-      Pushed pushed,
+      List<Pushed> pushes,
       long fromOffset,
       Consumer<Boolean> done) {
     PartitionLog log = partition.log();
     List<RecordBatch> batches =
-        BatchesWithOffsets.check(
-            pushed.records(), log.logEndOffset(), log.latestEpoch(), pushed.leaderEpoch());
-    long endOffset = batches.get(batches.size() - 1).nextOffset();
-    if (fromOffset != log.logEndOffset() || pushed.endOffset() != endOffset) {
-      throw new ApiException(
-          ErrorCode.OFFSET_OUT_OF_RANGE,
-          "records from "
-              + fromOffset
-              + " to "
-              + pushed.endOffset()
-              + " end at "
-              + endOffset
-              + ", the log at "
-              + log.logEndOffset());
+        check(pushes.get(0), fromOffset, log.logEndOffset(), log.latestEpoch());
+    for (int i = 1; i < pushes.size(); i++) {
+      Pushed next = pushes.get(i);
+      RecordBatch last = batches.get(batches.size() - 1);
+      batches.addAll(
+          check(next, next.fromOffset(), last.nextOffset(), last.partitionLeaderEpoch()));
     }
+    // The last push has the highest high watermark, which covers the gaps of all pushes.
+    Pushed pushed = pushes.get(pushes.size() - 1);
     boolean mustAnnounce =
         pushed.areGapsGivenUp()
             ? log.mustAnnounceGivenUpGaps(batches)
@@ -88,6 +83,26 @@ public final class FollowerAppends {
           partition.appends().endWriting();
           done.accept(false);
         });
+  }
+
+  private static List<RecordBatch> check(
+      Pushed pushed, long fromOffset, long logEndOffset, int latestEpoch) {
+    List<RecordBatch> batches =
+        BatchesWithOffsets.check(pushed.records(), logEndOffset, latestEpoch, pushed.leaderEpoch());
+    long endOffset = batches.get(batches.size() - 1).nextOffset();
+    if (fromOffset != logEndOffset || pushed.endOffset() != endOffset) {
+      throw new ApiException(
+          ErrorCode.OFFSET_OUT_OF_RANGE,
+          "records from "
+              + fromOffset
+              + " to "
+              + pushed.endOffset()
+              + " end at "
+              + endOffset
+              + ", the log at "
+              + logEndOffset);
+    }
+    return batches;
   }
 
   private void write(

@@ -48,7 +48,8 @@ import org.slf4j.Logger;
 /**
  * The follower side of a shard: carries out the decisions of {@link FollowerReplica} for the
  * partitions that this broker replicates from their leaders. Steps that change a log are done one
- * at a time; messages to a leader are sent together at the end of each event.
+ * at a time, but waiting pushes share a write and a sync. Messages to a leader are sent together at
+ * the end of each event.
  */
 public final class ShardFollowing {
   private static final Logger LOG = Loggers.of(ShardFollowing.class);
@@ -162,6 +163,16 @@ public final class ShardFollowing {
     }
   }
 
+  /** Returns the size of the released records. */
+  private int releaseAll(List<Pushed> pushes) {
+    int bytes = 0;
+    for (Pushed pushed : pushes) {
+      bytes += pushed.records().readableBytes();
+      release(pushed);
+    }
+    return bytes;
+  }
+
   private void release(Pushed pushed) {
     queuedBytes -= pushed.records().readableBytes();
     pushed.records().release();
@@ -194,15 +205,20 @@ public final class ShardFollowing {
    * @param takenIn called when the next messages may come
    */
   void onMessages(int leaderId, List<LeaderMessage> messages, Runnable takenIn) {
-    for (LeaderMessage message : messages) {
+    for (int i = 0; i < messages.size(); i++) {
+      LeaderMessage message = messages.get(i);
       Optional<ShardPartition> partition = table.partition(message.topicId(), message.partition());
       Optional<FollowedPartition> followed =
           partition.flatMap(ShardPartition::followed).filter(each -> each.leaderId() == leaderId);
       if (followed.isPresent()) {
-        perform(
+        performWithoutSteps(
             partition.get(),
             followed.get(),
             followed.get().replica().onLeader(message, loop.nowMs()));
+        // What the leader has written together is written together here too.
+        if (i + 1 == messages.size() || !arePushesOfOnePartition(message, messages.get(i + 1))) {
+          proceed(partition.get(), followed.get());
+        }
       }
     }
     flush();
@@ -211,6 +227,13 @@ public final class ShardFollowing {
     } else {
       waitingForRoom.add(takenIn);
     }
+  }
+
+  private static boolean arePushesOfOnePartition(LeaderMessage first, LeaderMessage second) {
+    return first instanceof Pushed
+        && second instanceof Pushed
+        && first.partition() == second.partition()
+        && first.topicId().equals(second.topicId());
   }
 
   void onLogStartMoved(ShardPartition partition) {
@@ -236,6 +259,13 @@ public final class ShardFollowing {
   // ---- effects
 
   private void perform(
+      ShardPartition partition, FollowedPartition followed, List<FollowerReplica.Effect> effects) {
+    performWithoutSteps(partition, followed, effects);
+    proceed(partition, followed);
+  }
+
+  /** Only queues the steps on the log. */
+  private void performWithoutSteps(
       ShardPartition partition, FollowedPartition followed, List<FollowerReplica.Effect> effects) {
     for (FollowerReplica.Effect effect : effects) {
       if (effect instanceof FollowerReplica.Send send) {
@@ -288,7 +318,6 @@ public final class ShardFollowing {
             tick(partition, followed);
           });
     }
-    proceed(partition, followed);
   }
 
   private static void tell(PartitionLog log, FollowedPartition followed, TruncateTo cut) {
@@ -457,7 +486,10 @@ public final class ShardFollowing {
             && first.baseOffset() < log.logEndOffset()
             && first.nextOffset() > log.logEndOffset();
     if (!isWithin) {
-      append(partition, followed, pushed, pushed.fromOffset(), () -> {});
+      // A throttle holds back each push by itself, which keeps the rate even.
+      List<Pushed> pushes =
+          isThrottled(partition) ? List.of(pushed) : followed.takePushesWith(pushed);
+      append(partition, followed, pushes, pushed.fromOffset(), () -> {});
       return;
     }
     long baseOffset = first.baseOffset();
@@ -471,7 +503,7 @@ public final class ShardFollowing {
             append(
                 partition,
                 followed,
-                pushed,
+                List.of(pushed),
                 baseOffset,
                 () -> {
                   commits.onCommitted(partition, pushed.fromOffset());
@@ -491,21 +523,20 @@ public final class ShardFollowing {
   private void append(
       ShardPartition partition,
       FollowedPartition followed,
-      Pushed pushed,
+      List<Pushed> pushes,
       long fromOffset,
       Runnable then) {
     try {
       appends.append(
           partition,
           followed,
-          pushed,
+          pushes,
           fromOffset,
           done -> {
-            int bytes = pushed.records().readableBytes();
-            release(pushed);
+            int bytes = releaseAll(pushes);
             if (done) {
               then.run();
-              appended(partition, followed, bytes);
+              appended(partition, followed, pushes.size(), bytes);
             } else {
               ended(partition, followed, Ended.NOT_APPENDED);
             }
@@ -517,7 +548,7 @@ public final class ShardFollowing {
           followed.leaderId(),
           followed.leaderEpoch(),
           refused.getMessage());
-      release(pushed);
+      releaseAll(pushes);
       ended(partition, followed, Ended.NOT_APPENDED);
     }
   }
@@ -526,9 +557,10 @@ public final class ShardFollowing {
    * A throttled follower that isn't in sync acknowledges records only when the quota allows more.
    * Until then the leader sends no more than its window.
    */
-  private void appended(ShardPartition partition, FollowedPartition followed, int bytes) {
+  private void appended(
+      ShardPartition partition, FollowedPartition followed, int pushes, int bytes) {
     copiedBytes += bytes;
-    Runnable ended = () -> ended(partition, followed, Ended.APPENDED);
+    Runnable ended = () -> onAppended(partition, followed, pushes);
     boolean waits =
         isThrottled(partition)
             && ThrottledTransfer.hold(
@@ -540,6 +572,14 @@ public final class ShardFollowing {
                 ended);
     if (!waits) {
       ended.run();
+    }
+  }
+
+  private void onAppended(ShardPartition partition, FollowedPartition followed, int pushes) {
+    followed.underWay(false);
+    if (isCurrent(partition, followed)) {
+      perform(partition, followed, followed.replica().onAppended(pushes, loop.nowMs()));
+      flush();
     }
   }
 
@@ -558,9 +598,8 @@ public final class ShardFollowing {
     }
   }
 
-  /** The result of a step. */
+  /** The result of a step that has appended nothing. */
   private enum Ended {
-    APPENDED,
     NOT_APPENDED,
     /** Successful or not; the log's durable end offset shows which. */
     SYNCED,
@@ -576,7 +615,6 @@ public final class ShardFollowing {
     FollowerReplica replica = followed.replica();
     long nowMs = loop.nowMs();
     switch (how) {
-      case APPENDED -> perform(partition, followed, replica.onAppended(nowMs));
       case SYNCED -> perform(partition, followed, replica.onSynced(nowMs));
       case TRUNCATED -> perform(partition, followed, replica.onTruncated(nowMs));
       case NOT_APPENDED -> {

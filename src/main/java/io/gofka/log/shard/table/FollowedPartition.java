@@ -4,13 +4,18 @@ import io.gofka.log.replica.FollowerReplica;
 import io.gofka.log.replica.LeaderMessage.Pushed;
 import io.gofka.metadata.image.TierPointer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * A partition that this broker follows, during one leader epoch, with the steps that are still to
  * be done with its log.
  */
 public final class FollowedPartition {
+  /** No further push joins a write of this size: checking the records occupies the event loop. */
+  private static final int WRITE_BYTES = 2 << 20;
+
   private final int leaderId;
   private final int leaderEpoch;
   private final FollowerReplica replica;
@@ -56,6 +61,24 @@ public final class FollowedPartition {
 
   public Deque<Step> steps() {
     return steps;
+  }
+
+  /**
+   * Removes the next pushes from the steps, as far as they can share a write and a sync with {@code
+   * first}. The result begins with {@code first}.
+   */
+  public List<Pushed> takePushesWith(Pushed first) {
+    List<Pushed> pushes = new ArrayList<>(1);
+    pushes.add(first);
+    long bytes = first.records().readableBytes();
+    while (bytes < WRITE_BYTES
+        && steps.peek() instanceof Append next
+        && next.pushed().areGapsGivenUp() == first.areGapsGivenUp()) {
+      steps.remove();
+      pushes.add(next.pushed());
+      bytes += next.pushed().records().readableBytes();
+    }
+    return pushes;
   }
 
   /** Whether a step is in progress. */

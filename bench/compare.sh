@@ -3,9 +3,9 @@
 # Both have the same JDK, -Xms1g -Xmx1g and G1, and each has the JVM options of its own start script.
 # Without arguments this script names the benchmarks there are.
 #
-#   bench/compare.sh all > page.md        the tables of docs/performance.md, most from three rounds; about 75 minutes on two cores
+#   bench/compare.sh all > page.md        the tables of docs/performance.md, the main rows from three rounds; about 80 minutes on two cores
 #   bench/compare.sh table                the basic benchmarks once; about a quarter of an hour
-#   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes one to four minutes, of others up to ten
+#   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes one to five minutes, of others up to ten
 #   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does
 #
 # all and table print each section when it is measured. They go on after a failed benchmark, and then exit with 1.
@@ -21,7 +21,7 @@
 #   GOFKA_BENCH_NO_SCRIPT     if set, 'java -jar' starts the nodes, not the script 'gofka'
 #   GOFKA_BENCH_SCALE         a factor for the sizes and durations of the benchmarks in all and table; 0.02 for a quick trial
 #   GOFKA_BENCH_GB            what fresh*, round-trip-*, requests-*, cold-fetch, mirror*, tiered* and validation write, in place of their defaults
-#   GOFKA_BENCH_WARM_SECONDS  how long replication* and low-rate wait for the JIT compilers' share to fall below a tenth
+#   GOFKA_BENCH_WARM_SECONDS  how long replication-warm and low-rate wait for the JIT compilers' share to fall below a tenth
 #   GOFKA_BENCH_RATE          records per second of each kind of work in tenfold-everything; default: 100
 #   GOFKA_BENCH_KEEP_CACHE    if set, the machine's page cache is not dropped between passes; for shared machines
 #   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap

@@ -45,7 +45,7 @@ public final class Benchmark {
     };
   }
 
-  /** A round of this build alone takes about a minute, or two minutes at most. */
+  /** A round of this build alone takes about a minute, or three minutes at most. */
   private static Map<String, Measurement> shortBenchmarks() {
     var all = new LinkedHashMap<String, Measurement>();
     all.put("start", inTurn(Launch.JAR, new StartRound(Launch.JAR)));
@@ -62,6 +62,7 @@ public final class Benchmark {
     all.put("tls-short", withCipher(TlsRound::runShort));
     all.put("tls-records", withCipher(TlsRound::runRecords));
     all.put("scrape", inTurn(Round.of(ScrapeRound::run)));
+    all.put("scrape-alone", alone(Round.of(ScrapeRound::run)));
     all.put("fresh", inTurn(FreshClusterRound.DEFAULT_BATCHES));
     all.put("fresh-256kb", inTurn(FreshClusterRound.LARGE_BATCHES));
     all.put("round-trip-2ms", inTurn(FreshClusterRound.BETWEEN_ZONES));
@@ -70,11 +71,12 @@ public final class Benchmark {
     all.put("replication-256kb", throughput(Batching.LARGE, Mode.PLAIN));
     all.put("replication-tls", throughput(Batching.LARGE, Mode.TLS));
     all.put("replication-fsync", throughput(Batching.LARGE, Mode.FSYNC));
+    all.put("replication-warm", throughput(Batching.LARGE, Mode.UNTIL_WARM));
     all.put("low-rate", inTurn(new LowRateRound()));
     all.put("killed-leader", inTurn(FailoverRound::runShort));
     all.put("restart", inTurn(restartWith(5_000)));
-    all.put("library-short", LibraryRound::runWithoutLatency);
-    all.put("streams-short", streams("(COUNT_FEW|TUMBLING|TABLE_JOIN)-rocksdb|LATENCY-KEY_BY", 50));
+    all.put("library-short", LibraryRound::runShort);
+    all.put("streams-short", streams("TUMBLING-rocksdb|LATENCY-KEY_BY", 50));
     all.put("mirror-short", inTurn(new MirrorRound(Comparison.gigabytes(1), Scale.of(10))));
     var small = new TieredRound.Size(Comparison.gigabytes(1), 0.4 * Comparison.gigabytes(1), 4);
     all.put("tiered-short", rounds -> TieredRound.runAll(small, rounds));
@@ -135,32 +137,30 @@ public final class Benchmark {
     return all;
   }
 
-  /** What {@code docs/performance.md} shows. */
+  /** What {@code docs/performance.md} shows. Rows with a narrow margin get several rounds. */
   private static List<Section> page(int rounds) {
     return List.of(
         new Section(
-            "One node",
-            rounds,
-            "start-script",
-            "requests-1mb",
-            "cold-fetch",
-            "tls-records",
-            "deletion",
-            "many-groups"),
-        new Section("Three nodes", rounds, "replication-256kb", "low-rate"),
+            "Three nodes", rounds, "replication-256kb", "replication-tls", "replication-fsync"),
+        new Section(
+            "Three nodes",
+            1,
+            "replication-warm",
+            "fresh",
+            "round-trip-2ms",
+            "round-trip-70ms",
+            "killed-leader"),
+        new Section("One node", rounds, "tls-records", "first-records"),
+        new Section("One node", 1, "start-script", "requests-16kb", "cold-fetch"),
         new Section("Client", rounds, "library-short"),
         new Section("Streams", rounds, "streams-short"),
-        new Section("Mirror", rounds, "mirror-short"),
-        new Section("Tiered storage", rounds, "tiered-short"),
-        new Section("Share groups", rounds, "queue-short"),
-        new Section("The command", rounds, "command"),
-        new Section("Clusters inside a test", rounds, "test-clusters"),
-        new Section("Cost of a scrape", rounds, "scrape"),
-        new Section("Cost of schema validation", 1, "validation"),
-        new Section("Stop and start with many partitions", 1, "restart"),
+        new Section("Mirror", 1, "mirror-short"),
+        new Section("Tiered storage", 1, "tiered-short"),
         new Section("Ten times the usual", 1, "restart-50000"),
-        new Section(
-            "Small batches, and a killed leader", 1, "requests-16kb", "fresh", "killed-leader"));
+        new Section("The command", 1, "command"),
+        new Section("Clusters inside a test", 1, "test-clusters"),
+        new Section("Cost of schema validation", 1, "validation"),
+        new Section("Cost of a scrape", 1, "scrape-alone"));
   }
 
   private static List<Section> table(int rounds) {

@@ -251,7 +251,7 @@ final class ClientsRound {
 
     void add(Measure measure, double value) {
       contender.add(measure, value);
-      if (measure.part() == Measure.Part.VALUE) {
+      if (measure.hasRow()) {
         System.err.println(name + ": " + measure.title() + ": " + Comparison.value(measure, value));
       }
     }

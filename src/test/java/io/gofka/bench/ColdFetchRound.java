@@ -18,11 +18,10 @@ import java.util.function.Function;
 final class ColdFetchRound implements Round {
   private static final String CACHED = "Fetch from the page cache: ";
   private static final Measure CACHED_RATE = Measure.forInformation(CACHED + "rate", "MB/s");
-  private static final Measure CACHED_CPU =
-      Measure.forInformation(CACHED + "processor time per GB", "s");
-  private static final String COLD = "Fetch of data that isn't in the page cache: ";
+  private static final Measure CACHED_CPU = Measure.forInformation(CACHED + "CPU per GB", "s");
+  private static final String COLD = "Fetch from the disk: ";
   private static final Measure COLD_RATE = Measure.atLeast(COLD + "rate", "MB/s", 1.2);
-  private static final Measure COLD_CPU = Measure.atMost(COLD + "processor time per GB", "s", 0.7);
+  private static final Measure COLD_CPU = Measure.atMost(COLD + "CPU per GB", "s", 0.7);
 
   private static final String TOPIC = "history";
   private static final long BYTES = (long) (Comparison.gigabytes(1) * 1e9);

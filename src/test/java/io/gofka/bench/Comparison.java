@@ -121,9 +121,11 @@ final class Comparison {
     var values = new Contender();
     results.forEach(values::add);
     results.keySet().stream()
-        .filter(measure -> measure.part() == Measure.Part.VALUE)
+        .filter(Measure::hasRow)
         .forEach(
-            it -> System.err.println(source + ": " + it.title() + ": " + Table.cell(values, it)));
+            it ->
+                System.err.println(
+                    source + ": " + it.title() + ": " + Table.cell(values, it).withShares()));
   }
 
   Table table() {
@@ -142,10 +144,9 @@ final class Comparison {
         A measured Apache Kafka also has the JVM options of its start script: `%s`. Its settings are `%s`.
         Three nodes and their clients each have a network namespace on one bridge. A single node and its clients use loopback.
         `%s` starts Gofka's nodes unless a row says otherwise. The benchmarks of the client, Streams and tiered storage use `java -jar`.%s
-        “JIT” is the compilers' share of a processor time, and “kernel” the share that all other threads spend in the kernel.
-        “Limit” is the figure of the same bytes through a bare socket, file, codec or cipher.
-        TLS clients offer only `%s`, whose cipher the limit measures.
-        In `scrape`, Apache Kafka answers through a JMX agent that reads all of Kafka's MBeans. That answer has no group lag.
+        “Without JIT” is the ratio of processor times without the JIT compilers. A ratio is bold where Gofka is behind.
+        “Bare I/O” is the figure of the same bytes through a bare socket, file, codec or cipher.
+        TLS clients offer only `%s`.
         """
         .formatted(
             Machine.describe(),

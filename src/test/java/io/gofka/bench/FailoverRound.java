@@ -45,7 +45,7 @@ final class FailoverRound {
     Fault(String what, double goal, Map<String, Object> client) {
       this.median =
           Measure.atMost(what + ", until the next record is acknowledged: median", "ms", goal);
-      this.longest = Measure.forInformation(what + ": the longest time", "ms");
+      this.longest = Measure.forInformation(what + ": the longest time", "ms").asDetail();
       this.client = client;
     }
   }

@@ -60,7 +60,8 @@ record FreshClusterRound(Batching batching, long megabytes, int roundTripMs) imp
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
-    return TestHosts.withRoundTrip(roundTripMs, () -> measure(settings, process));
+    BrokerSettings tuned = roundTripMs == 0 ? settings : KafkaTuning.forLongRoundTrips(settings);
+    return TestHosts.withRoundTrip(roundTripMs, () -> measure(tuned, process));
   }
 
   private Map<Measure, Double> measure(
@@ -96,7 +97,8 @@ record FreshClusterRound(Batching batching, long megabytes, int roundTripMs) imp
     Map<Measure, Double> results = new LinkedHashMap<>();
     results.put(rate(), Double.valueOf(summary.group(1)));
     results.putAll(cpu.as(cost()));
-    results.put(Measure.forInformation(title() + "p99", "ms"), Double.valueOf(summary.group(2)));
+    results.put(
+        Measure.forInformation(title() + "p99", "ms").asDetail(), Double.valueOf(summary.group(2)));
     return results;
   }
 

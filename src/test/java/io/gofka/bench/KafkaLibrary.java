@@ -2,6 +2,7 @@ package io.gofka.bench;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -27,9 +28,17 @@ final class KafkaLibrary implements Library {
     this.bootstrap = bootstrap;
     this.producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", bootstrap, "compression.type", codec),
+            settings(Map.of("compression.type", codec)),
             new ByteArraySerializer(),
             new ByteArraySerializer());
+  }
+
+  /** With the kernel's socket buffers, which {@code gofka-client} has too. */
+  private Map<String, Object> settings(Map<String, Object> further) {
+    var all = new HashMap<>(Load.KERNELS_BUFFERS);
+    all.put("bootstrap.servers", bootstrap);
+    all.putAll(further);
+    return all;
   }
 
   @Override
@@ -53,9 +62,7 @@ final class KafkaLibrary implements Library {
   private KafkaConsumer<byte[], byte[]> consumer(String topic) {
     KafkaConsumer<byte[], byte[]> consumer =
         new KafkaConsumer<>(
-            Map.of("bootstrap.servers", bootstrap),
-            new ByteArrayDeserializer(),
-            new ByteArrayDeserializer());
+            settings(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     List<TopicPartition> partitions =
         consumer.partitionsFor(topic).stream()
             .map(each -> new TopicPartition(topic, each.partition()))

@@ -6,7 +6,7 @@ import io.gofka.system.process.BrokerSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the operators of Apache Kafka would set. Gofka ignores the settings of replica fetchers. */
+/** What the operators of Apache Kafka would set. */
 final class KafkaTuning {
   /** What {@code kafka-server-start.sh} chooses, beside the heap and G1 that all brokers get. */
   static final List<String> SCRIPT_OPTIONS =
@@ -17,13 +17,12 @@ final class KafkaTuning {
           "-XX:+ExplicitGCInvokesConcurrent",
           "-XX:MaxInlineLevel=15");
 
-  /** The kernel sizes the socket buffers. A fetch can take all that a producer has in flight. */
+  /** The kernel sizes the socket buffers. More replica fetchers gain nothing on two cores. */
   private static final List<String> USUAL =
       List.of(
           "socket.send.buffer.bytes=-1",
           "socket.receive.buffer.bytes=-1",
           "replica.socket.receive.buffer.bytes=-1",
-          "replica.fetch.max.bytes=8388608",
           "ssl.cipher.suites=" + BareCipher.SUITE);
 
   /** A later setting replaces an earlier setting of the same name. */
@@ -31,6 +30,11 @@ final class KafkaTuning {
       Stream.concat(USUAL.stream(), Comparison.words("GOFKA_BENCH_KAFKA").stream()).toList();
 
   private KafkaTuning() {}
+
+  /** A follower's fetch can take all that a producer has in flight. Gofka ignores the setting. */
+  static BrokerSettings forLongRoundTrips(BrokerSettings usual) {
+    return usual.with("replica.fetch.max.bytes", "8388608");
+  }
 
   static Broker process(BrokerSettings common) {
     BrokerSettings settings = common;

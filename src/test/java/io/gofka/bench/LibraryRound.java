@@ -49,11 +49,11 @@ final class LibraryRound {
     }
 
     Measure producerCost() {
-      return Measure.atMost(title("Producer") + "processor time per record", "µs", 0.9);
+      return Measure.atMost(title("Producer") + "CPU per record", "µs", 0.9);
     }
 
     Measure consumerCost() {
-      return Measure.atMost(title("Consumer") + "processor time per record", "µs", 0.8);
+      return Measure.atMost(title("Consumer") + "CPU per record", "µs", 0.8);
     }
 
     Measure rate(String role) {
@@ -89,8 +89,8 @@ final class LibraryRound {
     return run(rounds, ONLY);
   }
 
-  static Table runWithoutLatency(int rounds) throws Exception {
-    return run(rounds, "(?!latency)(?:" + ONLY + ")");
+  static Table runShort(int rounds) throws Exception {
+    return run(rounds, "(?!latency|lz4-100)(?:" + ONLY + ")");
   }
 
   private static Table run(int rounds, String chosen) throws Exception {

@@ -30,7 +30,7 @@ final class LowRateRound implements Round {
   private static final Duration RUSH_LIMIT = Duration.ofSeconds(75);
 
   private static final String TITLE = "Three nodes at 1,000 records/s, ";
-  private static final String COST = ": processor time of all per record";
+  private static final String COST = ": CPU of all per record";
   private static final Measure FRESH =
       Measure.atMost(TITLE + "their first " + WINDOW_SECONDS + " s" + COST, "µs", 0.4);
   private static final Measure WARM = Measure.forInformation(TITLE + "warm" + COST, "µs");

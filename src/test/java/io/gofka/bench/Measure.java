@@ -9,9 +9,11 @@ import java.util.Locale;
  * @param goal what the ratio, ours to Kafka's, should be
  */
 record Measure(String title, String unit, String goal, Part part) {
-  /** Only a {@code VALUE} has a row in a table. The other parts are shown in that row. */
+  /** A {@code VALUE} or a {@code DETAIL} has a row. The other parts are shown in that row. */
   enum Part {
     VALUE,
+    /** A value that a {@link Report} leaves out. */
+    DETAIL,
     WITHOUT_COMPILERS,
     COMPILERS_PERCENT,
     KERNEL_PERCENT,
@@ -37,6 +39,19 @@ record Measure(String title, String unit, String goal, Part part) {
   /** Of this nobody has set a goal. */
   static Measure forInformation(String title, String unit) {
     return new Measure(title, unit, "");
+  }
+
+  Measure asDetail() {
+    return with(Part.DETAIL);
+  }
+
+  boolean hasRow() {
+    return part == Part.VALUE || part == Part.DETAIL;
+  }
+
+  /** Of a rate, more is better. Of all other measures, less is better. */
+  boolean isRate() {
+    return unit.endsWith("/s") || unit.equals("per s");
   }
 
   Measure with(Part other) {

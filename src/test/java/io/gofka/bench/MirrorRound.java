@@ -1,7 +1,6 @@
 package io.gofka.bench;
 
 import io.gofka.system.Shell;
-import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.FrameworkProcess;
@@ -42,7 +41,7 @@ record MirrorRound(double gigabytes, int delaySeconds) implements Round {
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
-    try (Broker source = new ApacheKafkaProcess(BrokerSettings.plain("bench-source", "1g"));
+    try (Broker source = KafkaTuning.process(BrokerSettings.plain("bench-source", "1g"));
         Broker target = process.apply(settings);
         var mirrorMaker =
             FrameworkProcess.withKafkasConnectors(
@@ -120,6 +119,11 @@ record MirrorRound(double gigabytes, int delaySeconds) implements Round {
     settings.put(
         "replication.policy.class", "org.apache.kafka.connect.mirror.IdentityReplicationPolicy");
     settings.put("tasks.max", Integer.toString(Runtime.getRuntime().availableProcessors()));
+    Load.KERNELS_BUFFERS.forEach(
+        (key, value) -> {
+          settings.put("old.consumer." + key, value.toString());
+          settings.put("new.producer." + key, value.toString());
+        });
     settings.put("new.producer.compression.type", "lz4");
     settings.put("new.producer.batch.size", Integer.toString(BATCH_BYTES));
     settings.put("new.producer.linger.ms", "0"); // It would add to the delay.

@@ -24,7 +24,7 @@ record QueueRound(int records) implements Round {
   private static final Measure RATE =
       Measure.forInformation("Received and accepted, the best of five passes", "records/s");
   private static final Measure CPU =
-      Measure.forInformation("The broker's processor time per record, in the last three", "µs");
+      Measure.forInformation("The broker's CPU per record, in the last three", "µs");
 
   private static final int WARM_UP_PASSES = 2;
   private static final int PASSES = 5;

@@ -11,15 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.config.ConfigResource;
 
 /** A topic with a replica on each of three nodes, of which two must have what is acknowledged. */
 final class ReplicatedTopic {
@@ -62,14 +59,6 @@ final class ReplicatedTopic {
 
   String name() {
     return name;
-  }
-
-  void set(String key, String value) throws Exception {
-    var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-    var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-    try (Admin admin = load.admin()) {
-      admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
-    }
   }
 
   /** The partition that a node preferably leads. */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Many benchmarks as sections in Markdown, each with one table, as in the page on performance. */
 final class Report {
-  /** Names of benchmarks, in the order of their rows. */
+  /** Names of benchmarks, in the order of their rows. Neighbours with one title share a heading. */
   record Section(String title, int rounds, List<String> benchmarks) {
     Section(String title, int rounds, String... benchmarks) {
       this(title, rounds, List.of(benchmarks));
@@ -20,6 +20,7 @@ final class Report {
   private final PrintStream out;
   private final PrintStream progress;
   private final List<String> failed = new ArrayList<>();
+  private String heading = "";
 
   private Report(Map<String, Measurement> benchmarks, PrintStream out, PrintStream progress) {
     this.benchmarks = benchmarks;
@@ -66,7 +67,10 @@ final class Report {
       }
       progress.printf(Locale.ROOT, "%s took %.0f s%n", name, Figures.sinceMs(begin) / 1e3);
     }
-    out.print("## " + section.title() + "\n\n");
+    if (!section.title().equals(heading)) {
+      heading = section.title();
+      out.print("## " + heading + "\n\n");
+    }
     out.print(section.rounds() == 1 ? "One round" : "Medians of " + section.rounds() + " rounds");
     out.print(section.benchmarks().stream().collect(Collectors.joining("`, `", " of `", "`.\n\n")));
     out.print(tables.isEmpty() ? "" : Table.join(tables).markdown() + "\n");

@@ -46,7 +46,7 @@ class ReportTest {
   }
 
   @Test
-  void rowHasTheCompilersShareTheLimitAndTheRoundsThatWereNotWarm() {
+  void rowHasBothRatiosTheLimitAndTheRoundsThatWereNotWarm() {
     print(Map.of("cost", ReportTest::cost), new Section("Nodes", 3, "cost"));
 
     assertEquals(
@@ -55,14 +55,48 @@ class ReportTest {
 
         Medians of 3 rounds of `cost`.
 
-        | | Gofka | Kafka | Ratio | Ratio without JIT | Limit |
+        | | Gofka | Kafka | Ratio | Without JIT | Bare I/O |
         | --- | --- | --- | --- | --- | --- |
-        | Cost | 4.00 s (JIT 25 %, kernel 50 %) | 8.00 s (JIT 50 %, kernel 13 %; not warm in 1 of 3) | 0.50 | 0.75 | 2.00 s |
+        | Cost | 4.00 s | 8.00 s, not warm in 1 of 3 | 0.50 | 0.75 | 2.00 s |
 
         “not warm” counts the rounds that their time limit ended before the JIT compilers' share fell below a tenth.
 
         """,
         out.toString(UTF_8));
+  }
+
+  @Test
+  void singleBenchmarkAlsoShowsTheSharesAndTheGoal() {
+    assertEquals(
+        "| Cost | 4.00 s (JIT 25 %, kernel 50 %) | 8.00 s, not warm in 1 of 3 (JIT 50 %, kernel 13 %) | 0.50 | 0.75 | 2.00 s | ≤ 0.50 |",
+        cost(3).markdownWithDetails().lines().toList().get(2));
+  }
+
+  @Test
+  void ratioIsBoldWhereGofkaIsBehindAndDetailsAreLeftOut() {
+    var ours = new Contender();
+    var others = new Contender();
+    for (String load : List.of("Small", "Large")) {
+      for (Measure measure :
+          List.of(
+              Measure.forInformation(load + ": p99", "ms").asDetail(),
+              Measure.forInformation(load + ": rate", "MB/s"),
+              Measure.forInformation(load + ": CPU", "s"))) {
+        ours.add(measure, load.equals("Small") ? 50 : 200);
+        others.add(measure, 100);
+      }
+    }
+
+    assertEquals(
+        """
+        | | Gofka | Kafka | Ratio |
+        | --- | --- | --- | --- |
+        | Small: rate | 50 MB/s | 100 MB/s | **0.50** |
+        | … CPU | 50 s | 100 s | 0.50 |
+        | Large: rate | 200 MB/s | 100 MB/s | 2.00 |
+        | … CPU | 200 s | 100 s | **2.00** |
+        """,
+        Table.of("Gofka", ours, "Kafka", others, new Contender()).markdown());
   }
 
   @Test

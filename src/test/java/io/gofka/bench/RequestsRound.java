@@ -56,12 +56,18 @@ record RequestsRound(String size, int recordsPerRequest, double cpuGoal) impleme
   }
 
   private Measure rate(String state) {
-    return Measure.atLeast("Requests of " + size + ", " + state + ": rate", "MB/s", 1.5);
+    return shown(
+        state,
+        Measure.atLeast("Produce requests of " + size + ", " + state + ": rate", "MB/s", 1.5));
   }
 
   private Measure cost(String state) {
-    String title = "Requests of " + size + ", " + state + ": processor time per GB";
-    return Measure.atMost(title, "s", cpuGoal);
+    String title = "Produce requests of " + size + ", " + state + ": CPU per GB";
+    return shown(state, Measure.atMost(title, "s", cpuGoal));
+  }
+
+  private static Measure shown(String state, Measure measure) {
+    return state.equals("warm") ? measure : measure.asDetail();
   }
 
   @Override

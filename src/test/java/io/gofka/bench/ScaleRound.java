@@ -23,10 +23,10 @@ final class ScaleRound {
   private static final Measure CREATE =
       Measure.atMost("Creating " + TOPICS.inWords() + " in one burst", "ms", 0.2);
   private static final Measure FIRST_RATE = Measure.atLeast(FIRST + "rate", "records/s", 1.5);
-  private static final Measure FIRST_CPU = Measure.forInformation(FIRST + "processor time", "s");
+  private static final Measure FIRST_CPU = Measure.forInformation(FIRST + "CPU", "s");
   private static final Measure MEMORY =
-      Measure.atMost("Resident memory with them, idle", "MB", 0.4);
-  private static final Measure STOP = Measure.atMost("Clean stop with them", "ms", 0.2);
+      Measure.atMost("Resident memory with these partitions", "MiB", 0.4);
+  private static final Measure STOP = Measure.atMost("Clean stop with these partitions", "ms", 0.2);
   private static final Measure RESTART_CLEAN =
       Measure.atMost("Restart with them after a clean stop", "ms", 0.2);
   private static final Measure RESTART_KILLED =

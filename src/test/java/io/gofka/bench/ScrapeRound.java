@@ -36,7 +36,8 @@ final class ScrapeRound {
       Measure.forInformation("… produce p99 at 1,000 records/s between scrapes", "ms");
   private static final Measure DURING = Measure.forInformation("… during scrapes", "ms");
   private static final Measure FACTOR =
-      new Measure("… during scrapes, against between them", "times", "Gofka ≤ 1.5 times");
+      new Measure("… during scrapes, against between them", "times", "Gofka ≤ 1.5 times")
+          .asDetail();
 
   private static final int WARM_UP_RECORDS = Scale.of(10_000);
   private static final int MEASURED_RECORDS = Scale.of(15_000);

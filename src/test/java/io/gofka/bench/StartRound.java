@@ -36,9 +36,9 @@ record StartRound(Launch launch) implements Round {
         Measure.atMost(title + " to the first answer", "ms", launch == Launch.JAR ? 0.25 : 0.12),
         Figures.median(ms));
     results.put(
-        Measure.forInformation(title + ": processor time until then", "s"),
+        Measure.forInformation(title + ": CPU until then", "s").asDetail(),
         Figures.median(cpuSeconds));
-    results.put(Measure.atMost(title + ": resident memory, idle", "MB", 0.3), idleMb);
+    results.put(Measure.atMost("Resident memory, idle", "MiB", 0.3), idleMb);
     return results;
   }
 

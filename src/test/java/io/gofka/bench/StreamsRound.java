@@ -181,14 +181,14 @@ final class StreamsRound {
       String[] begin = out.substring(out.indexOf(names[1])).split("\\s");
       String title = pass.title() + (pass.stores().size() > 1 ? ", " + store : "");
       add(
-          Measure.atLeast(title + ": records per second", "", pass.rate()),
+          Measure.atLeast(title + ": rate", "records/s", pass.rate()),
           events * 1e3 / (endMs - Long.parseLong(begin[1])));
       if (pass.cost() > 0) {
         add(
-            Measure.atMost(title + ": processor time per record", "µs", pass.cost()),
+            Measure.atMost(title + ": CPU per record", "µs", pass.cost()),
             (cpuMs - Long.parseLong(begin[2])) * 1e3 / events);
         add(
-            Measure.atMost(title + ": the broker's processor time per record", "µs", 1),
+            Measure.atMost(title + ": the broker's CPU per record", "µs", 1),
             brokerMs * 1e3 / events);
       }
     }
@@ -286,7 +286,7 @@ final class StreamsRound {
         Measure.atMost(title + ": input to committed output, p99", "ms", 1),
         tookNanos.get((int) (tookNanos.size() * 0.99)) / 1e6);
     add(
-        Measure.forInformation(title + ": the broker's processor time per record", "ms"),
+        Measure.forInformation(title + ": the broker's CPU per record", "ms"),
         (brokerMs.get(1) - brokerMs.get(0)) / tookNanos.size());
   }
 }

@@ -17,10 +17,19 @@ import java.util.stream.Stream;
 record Table(String ours, String other, List<Row> rows) {
   private static final String NOT_WARM = "not warm";
 
+  /**
+   * @param shares of a processor time, in brackets; empty for other figures
+   */
+  record Cell(String figure, String shares) {
+    String withShares() {
+      return figure + shares;
+    }
+  }
+
   record Row(
-      String title,
-      String ours,
-      String other,
+      Measure measure,
+      Cell ours,
+      Cell other,
       String ratio,
       String ratioWithoutCompilers,
       String limit,
@@ -35,15 +44,15 @@ record Table(String ours, String other, List<Row> rows) {
       String ourName, Contender ours, String otherName, Contender others, Contender limits) {
     var rows = new ArrayList<Row>();
     for (Measure measure : ours.measures()) {
-      if (measure.part() == Part.VALUE) {
+      if (measure.hasRow()) {
         rows.add(
             new Row(
-                measure.title(),
+                measure,
                 cell(ours, measure),
                 cell(others, measure),
                 ratio(ours, others, measure),
                 ratio(ours, others, measure.with(Part.WITHOUT_COMPILERS)),
-                cell(limits, measure),
+                cell(limits, measure).figure(),
                 others.has(measure) ? measure.goal() : ""));
       }
     }
@@ -56,54 +65,68 @@ record Table(String ours, String other, List<Row> rows) {
     return new Table(tables.get(0).ours, tables.get(0).other, rows);
   }
 
-  /** The median, and in brackets what is known of its parts. */
-  static String cell(Contender values, Measure measure) {
+  /** The median, and what is known of its parts. */
+  static Cell cell(Contender values, Measure measure) {
     if (!values.has(measure)) {
-      return "";
+      return new Cell("", "");
     }
-    String value = Comparison.value(measure, values.median(measure)).strip();
+    String figure = Comparison.value(measure, values.median(measure)).strip();
+    List<Double> flags = values.all(measure.with(Part.NOT_WARM));
+    long coldRounds = flags.stream().filter(flag -> flag > 0).count();
+    if (coldRounds > 0) {
+      figure += ", " + NOT_WARM + " in " + coldRounds + " of " + flags.size();
+    }
     Measure compilers = measure.with(Part.COMPILERS_PERCENT);
     if (!values.has(compilers)) {
-      return value;
+      return new Cell(figure, "");
     }
-    Measure notWarm = measure.with(Part.NOT_WARM);
-    long coldRounds = values.all(notWarm).stream().filter(flag -> flag > 0).count();
-    return String.format(
-        Locale.ROOT,
-        "%s (JIT %.0f %%, kernel %.0f %%%s)",
-        value,
-        values.median(compilers),
-        values.median(measure.with(Part.KERNEL_PERCENT)),
-        coldRounds == 0
-            ? ""
-            : "; " + NOT_WARM + " in " + coldRounds + " of " + values.all(notWarm).size());
+    double kernel = values.median(measure.with(Part.KERNEL_PERCENT));
+    return new Cell(
+        figure,
+        String.format(
+            Locale.ROOT, " (JIT %.0f %%, kernel %.0f %%)", values.median(compilers), kernel));
   }
 
   private static String ratio(Contender ours, Contender others, Measure measure) {
     if (!ours.has(measure) || !others.has(measure) || others.median(measure) == 0) {
       return "";
     }
-    return String.format(Locale.ROOT, "%.2f", ours.median(measure) / others.median(measure));
+    double ratio = Math.round(100 * ours.median(measure) / others.median(measure)) / 100.0;
+    boolean isBehind = measure.isRate() ? ratio < 1 : ratio > 1;
+    return String.format(Locale.ROOT, isBehind ? "**%.2f**" : "%.2f", ratio);
   }
 
   /** As {@code docs/performance.md} has its tables. */
   String markdown() {
-    return markdown(List.of());
+    List<Row> shown = rows.stream().filter(row -> row.measure().part() == Part.VALUE).toList();
+    return new Table(ours, other, shown).markdown(Cell::figure, List.of());
   }
 
-  String markdownWithGoals() {
-    return markdown(List.of(new Column("Goal", Row::goal)));
+  String markdownWithDetails() {
+    return markdown(Cell::withShares, List.of(new Column("Goal", Row::goal)));
   }
 
-  private String markdown(List<Column> further) {
+  /** Dots stand for the words up to the colon, if the row above has the same words. */
+  private String title(Row row) {
+    String title = row.measure().title();
+    int index = rows.indexOf(row);
+    int end = title.lastIndexOf(": ") + 1;
+    boolean repeats =
+        index > 0
+            && end > 0
+            && rows.get(index - 1).measure().title().startsWith(title.substring(0, end));
+    return repeats ? "…" + title.substring(end) : title;
+  }
+
+  private String markdown(Function<Cell, String> words, List<Column> further) {
     Stream<Column> usual =
         Stream.of(
-            new Column("", Row::title),
-            new Column(ours, Row::ours),
-            new Column(other, Row::other),
+            new Column("", this::title),
+            new Column(ours, words.compose(Row::ours)),
+            new Column(other, words.compose(Row::other)),
             new Column("Ratio", Row::ratio),
-            new Column("Ratio without JIT", Row::ratioWithoutCompilers),
-            new Column("Limit", Row::limit));
+            new Column("Without JIT", Row::ratioWithoutCompilers),
+            new Column("Bare I/O", Row::limit));
     List<Column> columns =
         Stream.concat(usual, further.stream())
             .filter(column -> rows.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
@@ -111,7 +134,7 @@ record Table(String ours, String other, List<Row> rows) {
     var text = new StringBuilder(line(columns, Column::heading));
     text.append(line(columns, column -> "---"));
     rows.forEach(row -> text.append(line(columns, column -> column.cell().apply(row))));
-    if (rows.stream().anyMatch(row -> (row.ours() + row.other()).contains(NOT_WARM))) {
+    if (text.indexOf(NOT_WARM) >= 0) {
       text.append("\n“" + NOT_WARM + "” counts the rounds that their time limit ended");
       text.append(" before the JIT compilers' share fell below a tenth.\n");
     }
@@ -125,9 +148,9 @@ record Table(String ours, String other, List<Row> rows) {
         .collect(Collectors.joining("|", "|", "|\n"));
   }
 
-  /** With the method, and with the goals. */
+  /** With the method, the details and the goals. */
   void print() {
     System.out.println(Comparison.method());
-    System.out.print(markdownWithGoals());
+    System.out.print(markdownWithDetails());
   }
 }

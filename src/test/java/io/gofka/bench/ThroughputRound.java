@@ -13,20 +13,26 @@ import java.util.function.Function;
 
 /**
  * One producer writes records of 1 KB to three fresh nodes on the {@link TestHosts}, as fast as it
- * can. The third GB counts, so the rows of all modes have the same load.
+ * can. The third GB counts, so the rows with and without TLS or fsync have the same load.
  */
 record ThroughputRound(Batching batching, Mode mode) implements Round {
   enum Mode {
-    /** Then a consumer reads all records, and the producer goes on to the end of the warm-up. */
+    /** Then a consumer reads all records. */
     PLAIN("Plain"),
     /** For clients and between nodes. Then a consumer reads all records. */
     TLS("TLS"),
-    FSYNC("`flush.messages=1`");
+    FSYNC("`flush.messages=1`"),
+    /** The last GB of a {@link WarmUp} counts, in place of the third GB. */
+    UNTIL_WARM("Plain");
 
     private final String title;
 
     Mode(String title) {
       this.title = title;
+    }
+
+    boolean hasConsumer() {
+      return this == PLAIN || this == TLS;
     }
   }
 
@@ -36,7 +42,7 @@ record ThroughputRound(Batching batching, Mode mode) implements Round {
 
   private static final long PASS_BYTES = Scale.of(200_000_000L);
   private static final int PASSES_PER_GB = 5;
-  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(60);
+  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(135);
 
   /** Of one replica of all partitions. Retention keeps the disk below about 12 GB. */
   private static final long SEGMENTS_BYTES = 18 * PASS_BYTES;
@@ -80,25 +86,27 @@ record ThroughputRound(Batching batching, Mode mode) implements Round {
       var topic =
           ReplicatedTopic.create(cluster, load, "replicated", batching.partitions(), configs());
       topic.awaitWhole();
-      return measure(new Clients(cluster, topic, load), topic);
+      var clients = new Clients(cluster, topic, load);
+      return mode == Mode.UNTIL_WARM ? measureWarm(clients) : measure(clients);
     }
   }
 
-  private Map<Measure, Double> measure(Clients clients, ReplicatedTopic topic) throws Exception {
+  private Map<Measure, Double> measure(Clients clients) throws Exception {
     clients.produce();
     clients.produce();
     var results = new LinkedHashMap<>(figures(THIRD, clients.produce()));
-    if (mode != Mode.FSYNC) {
+    if (mode.hasConsumer()) {
       PageCache.empty();
       clients.consume(); // For the page cache and the compilers.
       results.putAll(figures(READ, clients.consume()));
     }
-    if (mode == Mode.PLAIN) {
-      topic.set("retention.bytes", Long.toString(segmentBytes() / 16));
-      WarmUp warmUp = WarmUp.run(WARM_UP_LIMIT, 1, clients::produce);
-      results.putAll(figures(WARM, warmUp.last()));
-      results.putAll(warmUp.cpuAs(cost(WARM), gigabytes(warmUp.last())));
-    }
+    return results;
+  }
+
+  private Map<Measure, Double> measureWarm(Clients clients) throws Exception {
+    WarmUp warmUp = WarmUp.run(WARM_UP_LIMIT, 1, clients::produce);
+    Map<Measure, Double> results = figures(WARM, warmUp.last());
+    results.putAll(warmUp.cpuAs(cost(WARM), gigabytes(warmUp.last())));
     return results;
   }
 
@@ -127,31 +135,29 @@ record ThroughputRound(Batching batching, Mode mode) implements Round {
   }
 
   private Map<String, String> configs() {
-    var configs = new HashMap<String, String>();
-    configs.put("segment.bytes", Long.toString(segmentBytes()));
-    configs.put("file.delete.delay.ms", "0");
-    if (mode == Mode.FSYNC) {
-      configs.put("flush.messages", "1");
-    }
-    return configs;
+    return switch (mode) {
+      case PLAIN, TLS -> Map.of();
+      case FSYNC -> Map.of("flush.messages", "1");
+      case UNTIL_WARM ->
+          Map.of(
+              "segment.bytes", Long.toString(segmentBytes()),
+              "retention.bytes", Long.toString(segmentBytes() / 16),
+              "file.delete.delay.ms", "0");
+    };
   }
 
   @Override
   public Map<Measure, Double> limits() throws IOException {
-    if (mode == Mode.FSYNC) {
-      try (var bare = batching.bare(Job.PIPELINE_AND_SYNC)) {
-        return figures(THIRD, bare.atFullRate(BARE_PASSES, PASS_BYTES));
-      }
-    }
     double cipher = mode == Mode.TLS ? BareCipher.cpuSecondsPerGb() : 0;
     var limits = new HashMap<Measure, Double>();
-    try (var bare = batching.bare(Job.PIPELINE)) {
+    try (var bare = batching.bare(mode == Mode.FSYNC ? Job.PIPELINE_AND_SYNC : Job.PIPELINE)) {
       BareCost produce = bare.atFullRate(BARE_PASSES, PASS_BYTES).withCipher(cipher, CIPHER_PASSES);
-      limits.putAll(figures(THIRD, produce));
-      limits.putAll(mode == Mode.PLAIN ? figures(WARM, produce) : Map.of());
+      limits.putAll(figures(mode == Mode.UNTIL_WARM ? WARM : THIRD, produce));
     }
-    try (var file = new BareFetch(TestHosts.network(), PASSES_PER_GB * PASS_BYTES)) {
-      limits.putAll(figures(READ, file.fromPageCache().withCipher(cipher, 1)));
+    if (mode.hasConsumer()) {
+      try (var file = new BareFetch(TestHosts.network(), PASSES_PER_GB * PASS_BYTES)) {
+        limits.putAll(figures(READ, file.fromPageCache().withCipher(cipher, 1)));
+      }
     }
     return limits;
   }

@@ -111,7 +111,7 @@ final class TieredRound {
         ClientsRound.startTwoJars(Comparison.OTHER_JAR.get(), ours, others);
       }
     }
-    return Table.of("Tiered", ours, "Beside it", others, new Contender());
+    return Table.of("Tiered", ours, "Baseline", others, new Contender());
   }
 
   /** With its default settings, static keys, and nothing of this machine's. */

@@ -16,10 +16,8 @@ import java.util.function.Function;
  * of the limit.
  */
 final class TlsRound {
-  private static final Measure PRODUCE =
-      Measure.atMost("TLS: processor time per GB produced", "s", 0.5);
-  private static final Measure CONSUME =
-      Measure.atMost("TLS: processor time per GB consumed", "s", 0.7);
+  private static final Measure PRODUCE = Measure.atMost("TLS: CPU per GB produced", "s", 0.5);
+  private static final Measure CONSUME = Measure.atMost("TLS: CPU per GB consumed", "s", 0.7);
 
   /** Of each phase of new connections. */
   private static final Duration PHASE =
@@ -136,7 +134,7 @@ final class TlsRound {
         Measure.forInformation("TLS: new connections of 1,000 offered, " + kind, "per s"),
         result.connections() / (double) PHASE.toSeconds());
     results.put(
-        Measure.forInformation("TLS: processor time per connection, " + kind, "ms"),
+        Measure.forInformation("TLS: CPU per connection, " + kind, "ms"),
         cpuMs / result.connections());
     results.put(
         Measure.forInformation("TLS: slowest heartbeat meanwhile, " + kind, "ms"),

@@ -80,13 +80,13 @@ final class ValidationRound {
       throws IOException {
     var results = new LinkedHashMap<Measure, Double>();
     byte[] value = order(lines);
-    double gb = Comparison.gigabytes(2);
+    double gb = Comparison.gigabytes(1);
     for (int turn = 0; turn < TURNS; turn++) {
       for (String level : LEVELS) {
         byte[] request = request(level, value);
         double before = ProcessStats.cpuSeconds(node.pid());
         send(socket, request, (int) (gb * 1e9 / TURNS / request.length));
-        String title = "Values of " + value.length + " bytes, " + level + ": processor time per GB";
+        String title = "Values of " + value.length + " bytes, " + level + ": CPU per GB";
         results.merge(
             Measure.forInformation(title, "s"),
             (ProcessStats.cpuSeconds(node.pid()) - before) / gb,

@@ -6,7 +6,8 @@
  * Comparison} runs it for each kind, and {@code Table} has the medians. {@code Report} prints the
  * tables of many benchmarks. {@code Launch} starts Gofka's nodes as users do, never with the tests'
  * archive of classes. The classes named {@code Bare…} measure limits: the same bytes without
- * Kafka's protocol.
+ * Kafka's protocol. Three nodes run on the {@code TestHosts}, and {@code KafkaTuning} has Apache
+ * Kafka's settings.
  *
  * <h2>What the figures depend on</h2>
  *
@@ -15,7 +16,7 @@
  *       -XX:InlineSmallCode=500 -XX:FreqInlineSize=100}, so that the JIT compiler is done sooner.
  *       If the jar's path has a space, Java 17 loads only the JDK's classes from the class-data
  *       archive.
- *   <li>BBR sets a timer for every 64 KB, which {@code reno} doesn't.
+ *   <li>BBR sets a timer for every 64 KB, which {@code reno} doesn't. All hosts have {@code reno}.
  *   <li>A virtual machine may return free memory to its host, and the next write to that memory is
  *       slow. The benchmark tries to keep 7 GB ready when it starts.
  *   <li>In the benchmarks of the client, the JIT compilers still take 39 to 50 % of the time of

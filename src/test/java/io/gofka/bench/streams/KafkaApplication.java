@@ -46,6 +46,8 @@ public final class KafkaApplication {
     var settings = new Properties();
     settings.put("application.id", run.name);
     settings.put("bootstrap.servers", run.bootstrap);
+    settings.put("send.buffer.bytes", -1); // The kernel's choice, as in Gofka Streams.
+    settings.put("receive.buffer.bytes", -1);
     settings.put("group.instance.id", "only");
     settings.put("processing.guarantee", "exactly_once_v2");
     settings.put("commit.interval.ms", Application.COMMIT_INTERVAL.toMillis());

@@ -66,9 +66,7 @@ final class ColdFetchRound implements Round {
     for (int pass = 0; pass < PASSES; pass++) {
       preparation.run();
       CpuTime before = CpuTime.of(broker);
-      long begin = System.nanoTime();
-      load.consume(TOPIC, BYTES);
-      ms += Figures.sinceMs(begin);
+      ms += load.consume(TOPIC, BYTES);
       cpu = cpu.plus(CpuTime.of(broker).minus(before));
     }
     var results = new LinkedHashMap<Measure, Double>();

@@ -150,9 +150,13 @@ final class Load {
     return (bytes + RECORD_BYTES - 1) / RECORD_BYTES;
   }
 
-  /** Reads so many bytes from offset 0 on. Fails if an offset is left out or repeated. */
-  void consume(String topic, long bytes) {
-    consume(topic, bytes, Map.of("max.poll.records", 10_000));
+  /**
+   * Reads so many bytes from offset 0 on. Fails if an offset is left out or repeated.
+   *
+   * @return milliseconds until the last record; closing then waits for a fetch that has no records
+   */
+  double consume(String topic, long bytes) {
+    return consume(topic, bytes, Map.of("max.poll.records", 10_000));
   }
 
   /** Reads all of a topic with as many requests as it has batches, roughly. */
@@ -169,7 +173,8 @@ final class Load {
             65_536));
   }
 
-  private void consume(String topic, long bytes, Map<String, Object> settings) {
+  private double consume(String topic, long bytes, Map<String, Object> settings) {
+    long begin = System.nanoTime();
     try (var consumer = consumer(settings)) {
       List<TopicPartition> partitions =
           consumer.partitionsFor(topic).stream()
@@ -187,6 +192,7 @@ final class Load {
           throw new IllegalStateException("only " + check.bytes() + " bytes came");
         }
       }
+      return Figures.sinceMs(begin);
     }
   }
 

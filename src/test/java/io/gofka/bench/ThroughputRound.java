@@ -194,10 +194,8 @@ record ThroughputRound(Batching batching, Mode mode) implements Round {
     /** All records that were produced. */
     WarmUp.Window consume() {
       CpuTime before = CpuTime.of(cluster.nodes());
-      long begin = System.nanoTime();
-      load.consume(topic.name(), records * Load.RECORD_BYTES);
-      return new WarmUp.Window(
-          records, Figures.sinceMs(begin) / 1e3, CpuTime.of(cluster.nodes()).minus(before));
+      double ms = load.consume(topic.name(), records * Load.RECORD_BYTES);
+      return new WarmUp.Window(records, ms / 1e3, CpuTime.of(cluster.nodes()).minus(before));
     }
   }
 }

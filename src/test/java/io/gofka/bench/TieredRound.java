@@ -148,7 +148,7 @@ final class TieredRound {
     set(topic, Map.of("local.retention.ms", "1"));
     awaitEnd(partitions, OffsetSpec.earliestLocal());
     PageCache.empty();
-    return new Seconds(upload, seconds(() -> load.consume(topic, bytes)));
+    return new Seconds(upload, load.consume(topic, bytes) / 1e3);
   }
 
   /** rclone downloads the topic's pieces, and uploads them to another folder. */

@@ -31,6 +31,13 @@ final class ChunkCache {
   /** So long it waits for a reader that has taken a part of it. */
   static final long KEEP_REST_MS = 1_000;
 
+  /**
+   * Read-ahead takes several fetches to serve, and stays up to this long while its reader comes
+   * back. Otherwise, the read-ahead for a slow consumer's other partitions would evict the unread
+   * rest.
+   */
+  static final long MAX_KEEP_AHEAD_MS = 30_000;
+
   /** So long a failure is repeated to readers before the bucket is asked again. */
   static final long RETRY_MS = 1_000;
 
@@ -49,6 +56,8 @@ final class ChunkCache {
     private Optional<Download> loaded = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private boolean isAhead;
+    private boolean wasExtended;
+    private Optional<Entry> replaced = Optional.empty();
     private long wantedUntilMs = Long.MIN_VALUE;
     private long keptUntilMs = Long.MAX_VALUE;
     private long endedMs;
@@ -169,9 +178,34 @@ final class ChunkCache {
 
   /** Whether a download that nobody has asked for may begin; its space is reserved then. */
   boolean addAhead(Entry entry, long nowMs) {
+    return !hasWaiting() && reserveAhead(entry, nowMs);
+  }
+
+  /**
+   * Whether a longer download may begin instead of an entry that {@link #next} has returned. The
+   * longer download counts as read-ahead, and takes over the entry's space and waiters.
+   */
+  boolean extend(Entry entry, Entry longer, long nowMs) {
+    if (entry.wasExtended || longer.endOffset <= entry.endOffset) {
+      return false;
+    }
+    usedBytes -= entry.sizeBytes;
+    if (!reserveAhead(longer, nowMs)) {
+      usedBytes += entry.sizeBytes;
+      return false;
+    }
+    forget(entry);
+    entry.wasExtended = true;
+    longer.replaced = Optional.of(entry);
+    longer.waiters.addAll(entry.waiters);
+    entry.waiters.clear();
+    return true;
+  }
+
+  private boolean reserveAhead(Entry entry, long nowMs) {
     ahead.removeIf(one -> !one.isNeeded(nowMs));
     long aheadBytes = ahead.stream().mapToLong(one -> one.sizeBytes).sum();
-    if (hasWaiting() || aheadBytes + entry.sizeBytes > maxBytes / 2 || !reserve(entry, nowMs)) {
+    if (aheadBytes + entry.sizeBytes > maxBytes / 2 || !reserve(entry, nowMs)) {
       return false;
     }
     entry.isAhead = true;
@@ -195,11 +229,16 @@ final class ChunkCache {
     }
   }
 
-  /** What fails ahead of its readers is forgotten: the chunks that they need may be sound. */
+  /**
+   * What fails ahead of its readers is forgotten: the chunks that they need may be sound. An entry
+   * that was extended waits again, for its own chunk only.
+   */
   void onFailed(Entry entry, String sentence, long nowMs) {
     usedBytes -= entry.sizeBytes;
     if (entry.isAhead) {
       forget(entry);
+      entry.replaced.ifPresent(this::register);
+      entry.replaced.ifPresent(waiting::addFirst);
     } else {
       entry.failure = Optional.of(sentence);
       entry.endedMs = nowMs;
@@ -213,7 +252,11 @@ final class ChunkCache {
   }
 
   void onServedInPart(Entry entry, long nowMs) {
-    keep(entry, Math.min(entry.endedMs + KEEP_MS, nowMs + KEEP_REST_MS));
+    if (ahead.contains(entry)) {
+      keep(entry, Math.min(entry.endedMs + MAX_KEEP_AHEAD_MS, nowMs + KEEP_MS));
+    } else {
+      keep(entry, Math.min(entry.endedMs + KEEP_MS, nowMs + KEEP_REST_MS));
+    }
   }
 
   /** Frees what is loaded, as soon as no answer holds it. */

@@ -279,11 +279,31 @@ public final class RemoteReads {
     } else {
       chunks.onServed(entry);
     }
-    if (entry.isAhead()
-        || chunks.find(entry.source, entry.baseOffset - 1, loop.nowMs()).isPresent()) {
+    if (entry.isAhead() || followsCachedChunk(entry)) {
       readAhead(entry, part.pointer());
     }
     return result;
+  }
+
+  private boolean followsCachedChunk(Entry entry) {
+    return chunks.find(entry.source, entry.baseOffset - 1, loop.nowMs()).isPresent();
+  }
+
+  /**
+   * While downloads wait, no worker is free for {@link #readAhead}. So the GET of a sequential
+   * reader takes the next chunks along.
+   */
+  private Entry maybeExtend(Entry entry) {
+    if (isIdle() || !followsCachedChunk(entry)) {
+      return entry;
+    }
+    Entry longer =
+        indexes
+            .find(entry.source, entry.baseOffset, loop.nowMs())
+            .filter(meta -> meta.loaded().isPresent())
+            .map(meta -> chunksAt(meta, entry.baseOffset, CHUNKS_OF_A_GET))
+            .orElse(entry);
+    return chunks.extend(entry, longer, loop.nowMs()) ? longer : entry;
   }
 
   private void readAhead(Entry served, TierPointer pointer) {
@@ -327,7 +347,7 @@ public final class RemoteReads {
         if (next.isEmpty()) {
           break;
         }
-        download(cache, next.get());
+        download(cache, cache == chunks ? maybeExtend(next.get()) : next.get());
       }
     }
     if (hasWorker() && !isIdle() && !willLookForSpace) {

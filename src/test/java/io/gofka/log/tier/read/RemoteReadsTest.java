@@ -301,6 +301,27 @@ class RemoteReadsTest {
     assertEquals(List.of(3L), offsets(fetch(0, 3)));
   }
 
+  @Test
+  void damageInAnExtendedGetFailsOnlyTheDamagedChunk() throws IOException {
+    use(8 * MIB, 1);
+    upload(3, 10);
+    String key = "f/0/1-7-00000000.log";
+    byte[] damaged = bucket.bytes(key);
+    damaged[damaged.length - 1] ^= 1;
+    bucket.put(key, damaged);
+    IntStream.range(0, 20).forEach(topic -> offsets(fetch(topic, 0)));
+    var all =
+        new ReadRemote(
+            IntStream.range(0, 20).mapToObj(topic -> at(topic, 1).parts().get(0)).toList(), ALL);
+
+    host.remote().read(all);
+    host.runAll();
+
+    assertTrue(counting.failedCalls() > 0, "no GET was extended");
+    host.remote().read(all).forEach(result -> assertEquals(List.of(1L), offsets(result)));
+    assertTrue(fetch(0, 2).failure().orElseThrow().contains(key + " is damaged"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"log", "meta", "manifest"})
   void objectThatIsCutOrMissingIsNamed(String kind) throws IOException {

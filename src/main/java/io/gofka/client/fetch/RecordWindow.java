@@ -12,8 +12,8 @@ import java.util.Arrays;
 /**
  * The bytes of a batch's records as an array in which the current record is complete: the answer
  * itself when the batch isn't compressed, otherwise what has been inflated so far and isn't read
- * yet. A piece on the heap that begins with a record is read in place. Memory is bounded by the
- * largest record and one piece of the codec.
+ * yet. A piece on the heap is read in place, except for a record that spans pieces. Memory is
+ * bounded by the largest record and one piece of the codec.
  *
  * <p>All methods throw an {@link IOException} when the bytes are invalid.
  */
@@ -27,6 +27,7 @@ final class RecordWindow implements AutoCloseable {
   private static final byte[] EMPTY = new byte[0];
 
   private final InflatedPieces pieces; // Null when there is nothing more to inflate.
+  private ByteBuffer piece; // Null until the first piece is inflated.
   private byte[] bytes;
   // The array belongs to the codec: it must not be written, and is valid until the next piece.
   private boolean isInPiece;
@@ -161,27 +162,30 @@ final class RecordWindow implements AutoCloseable {
       if (isInPiece) {
         leavePiece();
       }
-      ByteBuffer piece = nextPiece();
+      if (piece == null || !piece.hasRemaining()) {
+        piece = nextPiece();
+        inflatedBytes += piece.remaining();
+      }
       int length = piece.remaining();
       if (length == 0) {
         return;
       }
-      inflatedBytes += length;
       if (inflatedBytes > MAX_INFLATED_BYTES) {
         throw new IOException("it inflates to more than " + MAX_INFLATED_BYTES + " bytes");
       }
       if (at == limit && piece.hasArray()) {
-        enterPiece(piece);
+        enterPiece();
       } else {
-        append(piece, length);
+        append(piece.hasArray() ? Math.min(length, wanted - (limit - at)) : length);
       }
     }
   }
 
-  private void enterPiece(ByteBuffer piece) {
+  private void enterPiece() {
     bytes = piece.array();
     at = piece.arrayOffset() + piece.position();
     limit = at + piece.remaining();
+    piece.position(piece.limit());
     isInPiece = true;
   }
 
@@ -192,7 +196,7 @@ final class RecordWindow implements AutoCloseable {
     isInPiece = false;
   }
 
-  private void append(ByteBuffer piece, int length) {
+  private void append(int length) {
     if (limit + length > bytes.length) {
       makeRoom(length);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,10 +24,10 @@ class FetchBudgetTest {
   /** Before compression; lz4 makes about the default {@code batch.size} of it. */
   private static final int BATCH_BYTES = 40_000;
 
-  private static List<byte[]> values(int valueBytes) {
+  private static List<byte[]> values(int valueBytes, int batchBytes) {
     Random random = new Random(1);
     List<byte[]> values = new ArrayList<>();
-    for (int i = 0; i < BATCH_BYTES / valueBytes; i++) {
+    for (int i = 0; i < batchBytes / valueBytes; i++) {
       byte[] value = new byte[valueBytes];
       for (int at = 0; at < valueBytes / 3; at++) {
         value[at] = (byte) random.nextInt();
@@ -36,10 +37,10 @@ class FetchBudgetTest {
     return values;
   }
 
-  private static long bytesPerRecord(CompressionType codec, int valueBytes) {
+  private static long bytesPerRecord(CompressionType codec, int valueBytes, int batchBytes) {
     Batches log = new Batches(0);
     for (int i = 0; i < BATCHES; i++) {
-      log.ofKafka(codec, values(valueBytes));
+      log.ofKafka(codec, values(valueBytes, batchBytes));
     }
     long best = Long.MAX_VALUE;
     for (int round = 0; round < 10; round++) {
@@ -55,10 +56,17 @@ class FetchBudgetTest {
     return best / log.nextOffset();
   }
 
+  @Test
+  void laterBlocksOfALargeBatchAreReadInPlace() {
+    long overhead = bytesPerRecord(CompressionType.LZ4, 1024, 250_000) - 1024;
+    assertTrue(
+        overhead <= MAX_OVERHEAD_BYTES, overhead + " bytes for each record besides its value");
+  }
+
   @ParameterizedTest
   @CsvSource({"NONE, 100", "NONE, 1024", "LZ4, 100", "LZ4, 1024"})
   void recordCostsOneCopyOfItsValueAndLittleMore(CompressionType codec, int valueBytes) {
-    long overhead = bytesPerRecord(codec, valueBytes) - valueBytes;
+    long overhead = bytesPerRecord(codec, valueBytes, BATCH_BYTES) - valueBytes;
     assertTrue(
         overhead <= MAX_OVERHEAD_BYTES, overhead + " bytes for each record besides its value");
   }

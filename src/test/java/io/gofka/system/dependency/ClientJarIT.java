@@ -3,6 +3,7 @@ package io.gofka.system.dependency;
 import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -145,7 +146,7 @@ class ClientJarIT {
 
   /** JDK 24 and later would print a warning. */
   @Test
-  void lz4TriesNeitherNativeCodeNorUnsafe() {
+  void bundledLz4TriesNeitherNativeCodeNorUnsafe() {
     String jars = path(libraries(OF_MUTINY, VERTX_5));
 
     String loaded = run("plain", "-verbose:class", "-cp", jars, "shop.ClientProject");
@@ -154,6 +155,25 @@ class ClientJarIT {
     assertEquals(
         List.of(),
         loaded.lines().filter(line -> line.matches(".*jpountz\\S*(JNI|Unsafe).*")).toList());
+  }
+
+  @Test
+  void nativeCodeOfTheProjectsLz4IsUsedAlsoOnTheModulePath() throws IOException {
+    String jars = path(libraries(OF_MUTINY, VERTX_5, AVRO, "lz4-java"));
+    Path loaded = project.resolve("loaded.txt");
+
+    String results =
+        run(
+            "native",
+            "-Xlog:class+load:file=" + loaded,
+            "-p",
+            jars,
+            "-m",
+            "shop/shop.ClientProject");
+
+    assertEquals(RESULTS + "fragile\n", results);
+    assertTrue(Files.readString(loaded).contains(" net.jpountz.lz4.LZ4JNISafeDecompressor "));
+    assertFalse(Files.readString(loaded).contains(".Lz4Block "));
   }
 
   /** The class of the same name for Java 8 makes compression take half as long again. */

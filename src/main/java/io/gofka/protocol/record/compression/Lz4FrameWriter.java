@@ -3,30 +3,25 @@ package io.gofka.protocol.record.compression;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Objects;
-import net.jpountz.lz4.LZ4Compressor;
-import net.jpountz.lz4.LZ4Factory;
 
 /**
  * Writes one lz4 frame as Kafka's clients do: independent blocks of 64 KiB, without checksums. The
  * library's own stream would allocate 128 KiB for each batch. Source: lz4 frame format 1.6.
  */
 final class Lz4FrameWriter extends OutputStream {
-  private static final LZ4Factory LZ4 = Lz4Library.CODECS;
-
   /** Magic, flags, block size, and the checksum of the last two. */
   private static final byte[] HEADER = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, (byte) 0x82};
 
   private static final int END_MARK = 0;
 
   private final OutputStream out;
-  private final LZ4Compressor compressor;
+  private final int level;
   private byte[] block; // Null when the frame is closed.
   private int filled;
 
   Lz4FrameWriter(OutputStream out, int level) throws IOException {
     this.out = out;
-    this.compressor =
-        level == Codec.LZ4_DEFAULT_LEVEL ? LZ4.fastCompressor() : LZ4.highCompressor(level);
+    this.level = level;
     out.write(HEADER);
     this.block = BlockArrays.take();
   }
@@ -63,7 +58,7 @@ final class Lz4FrameWriter extends OutputStream {
     filled = 0;
     byte[] compressed = BlockArrays.take();
     try {
-      int size = compressor.compress(block, 0, length, compressed, 0);
+      int size = Lz4Library.compress(level, block, length, compressed);
       if (size < length) {
         writeInt(size);
         out.write(compressed, 0, size);

@@ -7,7 +7,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.StreamingXXHash32;
 import net.jpountz.xxhash.XXHash32;
@@ -158,10 +157,7 @@ final class Lz4Pieces implements InflatedPieces {
       out = new byte[room];
     }
     int most = Math.min(out.length, maxBlockBytes);
-    int length =
-        Library.IS_IN_JAVA
-            ? Lz4Block.inflate(in.array(), from, from + size, out, most)
-            : DECOMPRESSOR.decompress(in.array(), from, size, out, 0, most);
+    int length = Lz4Library.inflate(in.array(), from, from + size, out, most);
     if (length < most / MAX_SHARED_FACTOR) {
       out = Arrays.copyOf(out, length);
       giveBack();
@@ -215,10 +211,5 @@ final class Lz4Pieces implements InflatedPieces {
   public void close() {
     giveBack();
     buffer.close();
-  }
-
-  /** Looked up with the first frame that is on the heap. */
-  private static final class Library {
-    static final boolean IS_IN_JAVA = Lz4Library.CODECS == LZ4Factory.safeInstance();
   }
 }

@@ -28,7 +28,7 @@ final class SendProperties {
           0,
           Integer.MAX_VALUE,
           DEFAULTS.batchBytes(),
-          "Size in bytes at which a batch is full, and sent at once.");
+          "Size in bytes at which a batch is full, and sent at once. Unless this is set, a partition with a backlog merges its batches, up to 256 KiB and 500 records.");
   private static final Property<Long> BUFFER =
       large(
           "buffer.memory",
@@ -91,13 +91,15 @@ final class SendProperties {
   }
 
   static SendSettings read(GivenProperties given) {
-    return new SendSettings(
-        given.read(LINGER),
-        given.read(BATCH),
-        given.read(BUFFER),
-        given.read(MAX_REQUEST),
-        given.read(DELIVERY_TIMEOUT),
-        compression(given));
+    var settings =
+        new SendSettings(
+            given.read(LINGER),
+            given.read(BATCH),
+            given.read(BUFFER),
+            given.read(MAX_REQUEST),
+            given.read(DELIVERY_TIMEOUT),
+            compression(given));
+    return given.values().containsKey(BATCH.name()) ? settings : settings.withMergedBatches();
   }
 
   private static Compression compression(GivenProperties given) {

@@ -21,6 +21,7 @@ final class Batch {
   private int baseSequence = RecordBatch.NO_SEQUENCE;
 
   private int attempts;
+  private long sentMs;
   private boolean inFlight;
   private boolean maybeStored;
   private boolean stored;
@@ -71,6 +72,20 @@ final class Batch {
     sizeInBytes += record.sizeInBytes();
   }
 
+  /** Whether it may grow by all records of the batch that follows it. */
+  boolean takesAll(Batch next, long maxBytes) {
+    return !closed
+        && !next.closed
+        && (long) sizeInBytes + next.sizeInBytes - RecordBatch.HEADER_BYTES <= maxBytes
+        && count() + next.count() <= MergeLimit.MAX_RECORDS
+        && next.records.get(next.count() - 1).startedMs() - startedMs() <= MAX_OPEN_MS;
+  }
+
+  void addAll(Batch next) {
+    records.addAll(next.records);
+    sizeInBytes += next.sizeInBytes - RecordBatch.HEADER_BYTES;
+  }
+
   /** A batch that was sent once never grows, because the broker may know it. */
   boolean isClosed() {
     return closed;
@@ -110,7 +125,13 @@ final class Batch {
     return attempts > 1;
   }
 
-  void leave() {
+  /** When its last attempt began. */
+  long sentMs() {
+    return sentMs;
+  }
+
+  void leave(long nowMs) {
+    sentMs = nowMs;
     attempts++;
     inFlight = true;
     outOfSequence = false;

@@ -73,7 +73,7 @@ final class BatchAnswers {
 
   private static Optional<Effect> onTooLarge(Batch batch, ErrorCode error, long nowMs) {
     if (batch.count() > 1) {
-      batch.queue().replace(batch, batch.halves(), nowMs);
+      batch.queue().split(batch, nowMs);
       return Optional.empty();
     }
     return giveUp(

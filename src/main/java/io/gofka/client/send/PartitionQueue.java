@@ -54,6 +54,7 @@ final class PartitionQueue {
   private final TopicQueue topic;
   private final TopicPartition partition;
   private final Backoff pauses;
+  private final MergeLimit mergeLimit = new MergeLimit();
 
   private final Deque<Batch> waiting = new ArrayDeque<>();
   // In their order. After a failure, also batches that have come back, until all are answered.
@@ -219,12 +220,25 @@ final class PartitionQueue {
     return waiting.getFirst().sizeInBytes();
   }
 
+  /** Merges full batches into the next batch, if more batches wait than can be in flight. */
+  void maybeMerge(long roomBytes) {
+    if (waiting.size() <= MAX_IN_FLIGHT) {
+      return;
+    }
+    long maxBytes = Math.min(roomBytes, mergeLimit.bytes());
+    Batch next = waiting.remove();
+    while (waiting.size() > 1 && next.takesAll(waiting.getFirst(), maxBytes)) {
+      next.addAll(waiting.remove());
+    }
+    waiting.addFirst(next);
+  }
+
   /** Gives away the next batch, which leaves for the leader now. */
-  Batch take(long availableProducerId) {
+  Batch take(long availableProducerId, long nowMs) {
     Batch next = waiting.remove();
     repeating = next.isClosed();
     numbers.number(next, availableProducerId);
-    next.leave();
+    next.leave(nowMs);
     sent.add(next);
     sentTo = leaderId;
     return next;
@@ -245,6 +259,7 @@ final class PartitionQueue {
     sent.remove(batch);
     acknowledged = true;
     acknowledgedMs = nowMs;
+    mergeLimit.onStored(batch.sizeInBytes(), nowMs - batch.sentMs());
     pauses.reset();
     lastProblem = "";
     settle(nowMs);
@@ -279,6 +294,12 @@ final class PartitionQueue {
     settle(nowMs);
   }
 
+  /** The broker refuses the size of a batch with several records. */
+  void split(Batch batch, long nowMs) {
+    mergeLimit.onTooLarge();
+    replace(batch, batch.halves(), nowMs);
+  }
+
   /** It can't be stored as it is: these batches, or none, take its place. */
   void replace(Batch batch, List<Batch> parts, long nowMs) {
     batch.comeBack();
@@ -293,6 +314,7 @@ final class PartitionQueue {
     batch.comeBack();
     recovering = true;
     lastProblem = problem;
+    mergeLimit.onFailed();
   }
 
   /** Once all are answered, puts those that weren't stored back into the queue. */

@@ -88,14 +88,14 @@ final class RequestPlan {
   private Send request(PartitionQueue first, long nowMs) {
     int nodeId = first.leaderId();
     List<Batch> batches = new ArrayList<>();
-    batches.add(first.take(producerId));
+    batches.add(take(first, settings.maxRequestBytes(), nowMs));
     long bytes = batches.get(0).sizeInBytes();
     for (PartitionQueue other : active) {
       if (other != first
           && other.leaderId() == nodeId
           && canLeave(other, nowMs)
           && bytes + other.nextBytes() <= settings.maxRequestBytes()) {
-        Batch batch = other.take(producerId);
+        Batch batch = take(other, settings.maxRequestBytes() - bytes, nowMs);
         batches.add(batch);
         bytes += batch.sizeInBytes();
       }
@@ -106,6 +106,13 @@ final class RequestPlan {
       active.add(batch.queue());
     }
     return new Send(nodeId, batches);
+  }
+
+  private Batch take(PartitionQueue queue, long roomBytes, long nowMs) {
+    if (settings.mergesBatches()) {
+      queue.maybeMerge(roomBytes);
+    }
+    return queue.take(producerId, nowMs);
   }
 
   /** When {@link #next} has something to do if nothing else happens before. */

@@ -1,6 +1,7 @@
 package io.gofka.client.facade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -95,6 +96,7 @@ class ClientPropertiesTest {
     assertEquals(new Pauses(300, 1000), config.connections().retries());
     assertEquals(20, config.sending().lingerMs());
     assertEquals(65_536, config.sending().batchBytes());
+    assertFalse(config.sending().mergesBatches());
     assertEquals(1L << 33, config.sending().bufferBytes());
     assertEquals(new Compression(Codec.ZSTD, 7), config.sending().compression());
     assertEquals(false, config.reading().readCommitted());

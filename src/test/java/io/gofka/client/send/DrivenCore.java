@@ -27,15 +27,19 @@ abstract class DrivenCore {
   static final int DELIVERY_MS = 60_000;
   static final String TOPIC = "orders";
 
-  final ProducerCore core =
-      new ProducerCore(
-          new SendSettings(
-              LINGER_MS, BATCH_BYTES, BUFFER_BYTES, 3_000, DELIVERY_MS, Compression.NONE),
-          5,
-          RetryBackoff.UNSET,
-          new Random(1));
+  final ProducerCore core;
   long nowMs = 1_000;
   int nextId;
+
+  DrivenCore() {
+    this(
+        new SendSettings(
+            LINGER_MS, BATCH_BYTES, BUFFER_BYTES, 3_000, DELIVERY_MS, Compression.NONE));
+  }
+
+  DrivenCore(SendSettings settings) {
+    core = new ProducerCore(settings, 5, RetryBackoff.UNSET, new Random(1));
+  }
 
   TestRecord add(int partition, int bytes) {
     TestRecord record = new TestRecord(nextId++, TOPIC, partition, bytes);

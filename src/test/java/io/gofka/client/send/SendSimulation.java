@@ -78,12 +78,14 @@ final class SendSimulation {
   private long wakeMs = Long.MAX_VALUE;
   private long lastProducerId = 100;
 
-  SendSimulation(long seed) {
+  SendSimulation(long seed, int batchBytes) {
     random = new SplittableRandom(seed); // Random begins alike for all small seeds.
     boolean old = random.nextBoolean();
     partitions = IntStream.range(0, PARTITIONS).mapToObj(i -> new SimulatedPartition(old)).toList();
     SendSettings settings =
-        new SendSettings(random.nextInt(10), 2_000, 20_000, 10_000, DELIVERY_MS, Compression.NONE);
+        new SendSettings(
+                random.nextInt(10), batchBytes, 20_000, 10_000, DELIVERY_MS, Compression.NONE)
+            .withMergedBatches();
     core = new ProducerCore(settings, 5, RetryBackoff.UNSET, random);
   }
 

@@ -113,6 +113,15 @@ class MisplacedKeysTest {
   }
 
   @Test
+  void trustInATopicThatIsNoInputIsRefused() {
+    app.trustPartitioning(OUT).stream(IN).to(OUT);
+
+    assertEquals(
+        "trustPartitioning names the topic out, which is no stream or table of app",
+        assertThrows(IllegalStateException.class, () -> start()).getMessage());
+  }
+
+  @Test
   void trustedTopicIsCheckedOnlyInAJoinWithAnotherTopic() {
     var in = app.trustPartitioning(IN).stream(IN);
     in.aggregate("n", Aggregate.count());

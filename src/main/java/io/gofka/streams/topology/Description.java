@@ -274,6 +274,13 @@ public final class Description implements Streams {
                   .formatted(each, name));
         }
       }
+      for (String topic : trustedTopics) {
+        if (!uses.containsKey(topic)) {
+          throw new IllegalStateException(
+              "trustPartitioning names the topic %s, which is no stream or table of %s"
+                  .formatted(topic, name));
+        }
+      }
       Topology whole = topology();
       requireDistinctChangelogs(whole);
       finished = whole;

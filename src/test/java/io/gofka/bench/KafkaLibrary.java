@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -19,6 +20,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** kafka-clients. */
 @SuppressWarnings("FutureReturnValueIgnored") // The callback hears of failures, flush waits.
 final class KafkaLibrary implements Library {
+  /** The size up to which {@code gofka-client} merges the batches of a backlog. */
+  static final int BATCH_BYTES = 256 * 1024;
+
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final String bootstrap;
@@ -28,7 +32,7 @@ final class KafkaLibrary implements Library {
     this.bootstrap = bootstrap;
     this.producer =
         new KafkaProducer<>(
-            settings(Map.of("compression.type", codec)),
+            settings(Map.of("compression.type", codec, "batch.size", BATCH_BYTES)),
             new ByteArraySerializer(),
             new ByteArraySerializer());
   }
@@ -73,9 +77,12 @@ final class KafkaLibrary implements Library {
 
   @Override
   public void consume(String topic, int records, ReadCheck check) {
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
+    KafkaConsumer<byte[], byte[]> consumer = consumer(topic);
+    try {
       consumer.seekToBeginning(consumer.assignment());
       readNext(consumer, records, check);
+    } finally {
+      consumer.close(CloseOptions.timeout(Duration.ZERO)); // Doesn't wait for an empty fetch.
     }
   }
 

@@ -22,7 +22,6 @@ import java.util.Map;
 final class LibraryRound {
   private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
   private static final String TOPIC = "records";
-  private static final int DEFAULT_BATCH_BYTES = 16_384;
   private static final int WARM_UP_LIMIT_MS = Scale.of(4_000);
   private static final long BARE_BYTES = Scale.of(50_000_000L);
 
@@ -179,7 +178,7 @@ final class LibraryRound {
 
   /** The limit of uncompressed records is the socket alone. With lz4, it is the codec alone. */
   private void addLimits(List<Records> kinds) throws Exception {
-    double send = BareProduce.toOneNode(DEFAULT_BATCH_BYTES, BARE_BYTES).clientCpuPerGb();
+    double send = BareProduce.toOneNode(KafkaLibrary.BATCH_BYTES, BARE_BYTES).clientCpuPerGb();
     double receive;
     try (var file = new BareFetch(BARE_BYTES)) {
       receive = file.fromPageCache().clientCpuPerGb();

@@ -20,6 +20,7 @@ import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.listener.BindFailure;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerTlsKeys;
 import io.gofka.platform.port.PortWait;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -46,7 +47,11 @@ final class OtherNodes {
     this.shards = shards;
     this.tls =
         config.server().tls().isPresent()
-            ? Optional.of(new NodeTls(config.server().tls().get(), config.server().requiresTls()))
+            ? Optional.of(
+                new NodeTls(
+                    config.server().tls().get(),
+                    config.server().requiresTls(),
+                    config.kafka().find(BrokerTlsKeys.SSL_PROVIDER).orElse("")))
             : Optional.empty();
   }
 

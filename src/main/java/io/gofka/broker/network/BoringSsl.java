@@ -21,11 +21,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** Netty's native TLS library, for listeners and clients that lose nothing of the JDK's by it. */
-final class BoringSsl {
+/** Netty's native TLS library, for connections that lose nothing of the JDK's by it. */
+public final class BoringSsl {
   private static final Path LIBRARIES = Path.of("/proc/self/maps");
   private static final int SUPPORTED_GROUPS = 10;
 
@@ -44,11 +45,34 @@ final class BoringSsl {
    */
   static SslContext context(ServerTls tls, String provider) {
     TlsMaterial material = tls.files().current();
-    require(!provider.equalsIgnoreCase("SunJSSE"), "ssl.provider is SunJSSE");
     require(
-        tls.clientAuth() == ServerTls.ClientAuth.NONE || provider.equalsIgnoreCase("BoringSSL"),
+        tls.clientAuth() == ServerTls.ClientAuth.NONE || !provider.isEmpty(),
         "BoringSSL takes only client certificates with RSA, P-256 or P-384 keys; if yours have"
             + " these, set ssl.provider=BoringSSL");
+    ClientAuth clientAuth =
+        switch (tls.clientAuth()) {
+          case NONE -> ClientAuth.NONE;
+          case REQUESTED -> ClientAuth.OPTIONAL;
+          case REQUIRED -> ClientAuth.REQUIRE;
+        };
+    return context(
+        material,
+        provider,
+        own ->
+            SslContextBuilder.forServer(own.key(), own.chain())
+                .sslProvider(SslProvider.OPENSSL_REFCNT)
+                .clientAuth(clientAuth));
+  }
+
+  /**
+   * A context with the material's trust, protocols and cipher suites. Blocks.
+   *
+   * @param side begins the context of a server or client with the material's key
+   * @throws TlsException with the reason why the JDK's TLS is needed
+   */
+  public static SslContext context(
+      TlsMaterial material, String provider, Function<Identity, SslContextBuilder> side) {
+    require(!provider.equalsIgnoreCase("SunJSSE"), "ssl.provider is SunJSSE");
     // With TLS 1.3, BoringSSL accepts its three suites whatever it is told.
     require(material.hasDefaultAlgorithms(), "ssl.cipher.suites or the JVM restricts TLS");
     require(material.identities().size() == 1, "the key store has several valid keys");
@@ -63,22 +87,15 @@ final class BoringSsl {
       OpenSsl.ensureAvailability();
       var sessions = material.context().getServerSessionContext();
       SslContext context =
-          SslContextBuilder.forServer(own.key(), own.chain())
-              .sslProvider(SslProvider.OPENSSL_REFCNT)
+          side.apply(own)
               .trustManager(material.trustManager())
-              .clientAuth(
-                  switch (tls.clientAuth()) {
-                    case NONE -> ClientAuth.NONE;
-                    case REQUESTED -> ClientAuth.OPTIONAL;
-                    case REQUIRED -> ClientAuth.REQUIRE;
-                  })
               .protocols(material.protocols())
               .ciphers(
                   material.cipherSuites().stream().filter(OpenSsl::isCipherSuiteAvailable).toList())
               .sessionCacheSize(sessions.getSessionCacheSize())
               .sessionTimeout(sessions.getSessionTimeout())
               .build();
-      return tried(context, material.context().createSSLEngine());
+      return context.isClient() ? context : tried(context, material.context().createSSLEngine());
     } catch (IOException | DecoderException | LinkageError failure) {
       Throwable cause = failure;
       while (cause.getCause() != null) {

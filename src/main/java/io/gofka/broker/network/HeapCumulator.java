@@ -8,8 +8,8 @@ import io.netty.handler.codec.ByteToMessageDecoder.Cumulator;
  * Gathers the encrypted bytes of a connection in an array. The JDK decrypts arrays in place; a
  * direct buffer it copies out and back in small pieces.
  */
-final class HeapCumulator implements Cumulator {
-  static final HeapCumulator INSTANCE = new HeapCumulator();
+public final class HeapCumulator implements Cumulator {
+  public static final HeapCumulator INSTANCE = new HeapCumulator();
 
   private HeapCumulator() {}
 

@@ -1,22 +1,13 @@
 package io.gofka.cluster.internals;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.DelegatingSslContext;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.ssl.SslProvider;
-import io.vertx.core.net.JdkSSLEngineOptions;
-import io.vertx.core.net.SSLEngineOptions;
-import io.vertx.core.spi.tls.DefaultSslContextFactory;
-import io.vertx.core.spi.tls.SslContextFactory;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
 
 /**
  * Lets a TLS server of Vert.x also accept HTTP/2 in plaintext. A connection's first byte decides.
@@ -31,13 +22,8 @@ public final class TlsOrPlaintext extends SslHandler {
   private boolean isDecided;
   private boolean isPlaintext;
 
-  private TlsOrPlaintext(SSLEngine engine, Executor handshakes) {
+  public TlsOrPlaintext(SSLEngine engine, Executor handshakes) {
     super(engine, handshakes);
-  }
-
-  /** The JDK's TLS, with this handler for each accepted connection. */
-  public static SSLEngineOptions engineOptions() {
-    return new Options();
   }
 
   @Override
@@ -77,38 +63,6 @@ public final class TlsOrPlaintext extends SslHandler {
       context.flush();
     } else {
       super.flush(context);
-    }
-  }
-
-  private static final class Options extends JdkSSLEngineOptions {
-    @Override
-    public JdkSSLEngineOptions copy() {
-      return new Options().setUseWorkerThread(getUseWorkerThread());
-    }
-
-    @Override
-    public SslContextFactory sslContextFactory() {
-      return new DefaultSslContextFactory(SslProvider.JDK, false) {
-        @Override
-        public SslContext create() throws SSLException {
-          return new HandlerFactory(super.create());
-        }
-      };
-    }
-  }
-
-  private static final class HandlerFactory extends DelegatingSslContext {
-    HandlerFactory(SslContext tls) {
-      super(tls);
-    }
-
-    @Override
-    protected void initEngine(SSLEngine engine) {}
-
-    @Override
-    public SslHandler newHandler(
-        ByteBufAllocator allocator, String peerHost, int peerPort, Executor handshakes) {
-      return new TlsOrPlaintext(newEngine(allocator, peerHost, peerPort), handshakes);
     }
   }
 }

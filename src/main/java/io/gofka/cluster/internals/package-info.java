@@ -17,6 +17,9 @@
  *       by {@code BrokenConnectionTest}.
  *   <li>{@code TlsOrPlaintext}: Rolling restarts turn TLS between nodes on or off. Tested by {@code
  *       NodeTlsTest}.
+ *   <li>{@code TlsHandlers} and {@code TlsOnRequest}: Replication encrypts with BoringSSL, which
+ *       takes 0.75 of the JDK's processor time for sending and receiving. Tested by {@code
+ *       ReplicationTlsTest}.
  *   <li>{@code ReusablePorts}: A connection of Hazelcast doesn't block the port of a starting node.
  *       Tested by {@code DiscoveryVerticleTest}.
  * </ul>
@@ -25,8 +28,9 @@
  *
  * <ul>
  *   <li>{@code Handover} and {@code StreamSocket}: Replicated records stay on the data loops. Three
- *       nodes take 0.56 of the processor time that they take with Vert.x's own streams (their first
- *       GB on two cores, median of three rounds). Tested by {@code StreamSocketBudgetTest}.
+ *       nodes take 0.59 of the processor time that they take with Vert.x's own streams (between
+ *       test hosts on two cores, median of seven alternating passes). Tested by {@code
+ *       StreamSocketBudgetTest}.
  * </ul>
  */
 package io.gofka.cluster.internals;

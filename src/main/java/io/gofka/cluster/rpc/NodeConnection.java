@@ -147,13 +147,16 @@ public final class NodeConnection {
   /**
    * Combines the failures at two IP addresses of the same host. The process is only known to be
    * gone when both addresses refuse: one that timed out may still be served. An address without a
-   * route, such as an IPv6 address in a network without IPv6, doesn't count.
+   * route, such as an IPv6 address in a network without IPv6, doesn't count. A failed handshake
+   * counts most.
    */
   static Throwable ofBoth(Throwable one, Throwable other) {
     if (one instanceof NoRouteToHostException) {
       return other;
     }
-    return isRefused(other) || other instanceof NoRouteToHostException ? one : other;
+    return isOfHandshake(one) || isRefused(other) || other instanceof NoRouteToHostException
+        ? one
+        : other;
   }
 
   /**
@@ -433,13 +436,13 @@ public final class NodeConnection {
 
   /** Whether a process accepted the connection, and the handshake of TLS or HTTP/2 then failed. */
   static boolean isFailedHandshake(Throwable failure) {
-    if (!(failure instanceof NotConnected notConnected) || notConnected.timedOut()) {
-      return false;
-    }
-    Throwable cause = notConnected.getCause();
+    return failure instanceof NotConnected && isOfHandshake(failure.getCause());
+  }
+
+  private static boolean isOfHandshake(Throwable cause) {
     return cause instanceof SocketException
         ? ConnectionFailure.isReset(cause)
-        : !(cause instanceof UnknownHostException);
+        : !(cause instanceof UnknownHostException || cause instanceof TimeoutException);
   }
 
   private static boolean isRefused(Throwable cause) {

@@ -34,6 +34,9 @@ public final class NodeDialer {
   /** Without TLS; present while this node has TLS and doesn't require it. */
   private final Optional<HttpClientAgent> fallback;
 
+  /** Tried before {@link #agent}; present for replication, if TLS is required. */
+  private final Optional<HttpClientAgent> boringSsl;
+
   private final List<OpenHandshakes> handshakes;
   private final HostNames names;
   private final LinkFaults faults;
@@ -50,6 +53,22 @@ public final class NodeDialer {
 
   public NodeDialer(
       Vertx vertx, RpcSettings settings, Greetings greetings, RandomGenerator random) {
+    this(vertx, settings, greetings, random, Optional.empty());
+  }
+
+  /** A dialer for connections that carry replicated records; see {@link ReplicationTls}. */
+  public static NodeDialer forReplication(
+      Vertx vertx, RpcSettings settings, Greetings greetings, RandomGenerator random) {
+    return new NodeDialer(
+        vertx, settings, greetings, random, settings.tls().filter(NodeTls::isRequired));
+  }
+
+  private NodeDialer(
+      Vertx vertx,
+      RpcSettings settings,
+      Greetings greetings,
+      RandomGenerator random,
+      Optional<NodeTls> forBoringSsl) {
     this.vertx = vertx;
     this.settings = settings;
     this.greetings = greetings;
@@ -63,11 +82,20 @@ public final class NodeDialer {
             .tls()
             .filter(tls -> !tls.isRequired())
             .map(tls -> vertx.createHttpClient(options()));
-    this.handshakes =
-        Stream.concat(Stream.of(agent), fallback.stream()).map(OpenHandshakes::new).toList();
+    this.boringSsl =
+        forBoringSsl.map(tls -> vertx.createHttpClient(tls.applyBoringSslTo(options())));
+    this.handshakes = agents().map(OpenHandshakes::new).toList();
     this.names = new HostNames(vertx);
     this.slow = new SlowHandshakes(vertx);
     this.faults = new LinkFaults(vertx);
+  }
+
+  private Stream<HttpClientAgent> tlsAgents() {
+    return Stream.concat(Stream.of(agent), boringSsl.stream());
+  }
+
+  private Stream<HttpClientAgent> agents() {
+    return Stream.concat(tlsAgents(), fallback.stream());
   }
 
   private HttpClientOptions options() {
@@ -125,15 +153,15 @@ public final class NodeDialer {
     Optional<TlsMaterial> now = tlsMaterial();
     if (!now.equals(ofSessions) || sessionsForgotten.failed()) {
       ofSessions = now;
+      var changed = settings.tls().orElseThrow().applyTo(options()).getSslOptions();
       sessionsForgotten =
-          agent.updateSSLOptions(
-              settings.tls().orElseThrow().applyTo(options()).getSslOptions(), true);
+          Future.all(tlsAgents().map(each -> each.updateSSLOptions(changed, true)).toList());
     }
     return sessionsForgotten.compose(done -> connect(target, timeoutMs));
   }
 
   private Future<NodeConnection> connect(Target target, int timeoutMs) {
-    return connect(agent, target, timeoutMs)
+    return connectPreferringBoringSsl(target, timeoutMs)
         .recover(
             cause ->
                 fallback.isPresent() && NodeConnection.isFailedHandshake(cause)
@@ -159,6 +187,15 @@ public final class NodeDialer {
               }
               connection.exposeTo(faults);
             });
+  }
+
+  private Future<NodeConnection> connectPreferringBoringSsl(Target target, int timeoutMs) {
+    return connect(boringSsl.orElse(agent), target, timeoutMs)
+        .recover(
+            cause ->
+                boringSsl.isPresent() && NodeConnection.isFailedHandshake(cause)
+                    ? connect(agent, target, timeoutMs)
+                    : Future.failedFuture(cause));
   }
 
   /** Also after a bad certificate, so that the mistake shows in the log and splits no cluster. */
@@ -221,6 +258,6 @@ public final class NodeDialer {
   public Future<Void> close() {
     slow.close();
     handshakes.forEach(OpenHandshakes::abort);
-    return fallback.isEmpty() ? agent.close() : agent.close().eventually(fallback.get()::close);
+    return Future.join(agents().map(HttpClientAgent::close).toList()).mapEmpty();
   }
 }

@@ -1,11 +1,13 @@
 package io.gofka.cluster.rpc;
 
+import io.gofka.cluster.internals.TlsHandlers;
 import io.gofka.cluster.internals.TlsOrPlaintext;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.TlsException;
 import io.gofka.common.tls.TlsSettings;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
@@ -18,7 +20,9 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -38,9 +42,17 @@ public final class NodeTls {
 
   private final TlsSettings settings;
   private final boolean required;
+  private final String provider;
   private FileTls files;
 
-  public NodeTls(TlsSettings settings, boolean required) {
+  /** Set by {@link #load}, if TLS is required. */
+  private volatile ReplicationTls replication;
+
+  /**
+   * @param provider the value of {@code ssl.provider}, or empty
+   */
+  public NodeTls(TlsSettings settings, boolean required, String provider) {
+    this.provider = provider;
     this.settings = settings;
     this.required = required;
   }
@@ -57,6 +69,7 @@ public final class NodeTls {
   public synchronized FileTls load() {
     if (files == null) {
       files = FileTls.load(settings, "TLS between nodes");
+      replication = required ? new ReplicationTls(files, provider) : null;
     }
     return files;
   }
@@ -72,8 +85,7 @@ public final class NodeTls {
         .setUseAlpn(true)
         .setAlpnVersions(List.of(HttpVersion.HTTP_2))
         .setClientAuth(ClientAuth.REQUIRED)
-        .setSslEngineOptions(
-            onWorkers(required ? new JdkSSLEngineOptions() : TlsOrPlaintext.engineOptions()))
+        .setSslEngineOptions(onWorkers(new TlsHandlers(this::serverHandler)))
         .setSslHandshakeTimeout(Limits.HANDSHAKE_TIMEOUT_MS)
         .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     load().applyTo(options.getSslOptions());
@@ -88,6 +100,18 @@ public final class NodeTls {
         .setSslEngineOptions(onWorkers(new JdkSSLEngineOptions()));
     load().applyTo(options.getSslOptions());
     return options;
+  }
+
+  /** Only if TLS is required; see {@link ReplicationTls}. */
+  HttpClientOptions applyBoringSslTo(HttpClientOptions options) {
+    return applyTo(options)
+        .setSslEngineOptions(onWorkers(new TlsHandlers(replication::clientHandler)));
+  }
+
+  private SslHandler serverHandler(SSLEngine ofJdk, Executor handshakes) {
+    return required
+        ? replication.serverHandler(ofJdk, handshakes)
+        : new TlsOrPlaintext(ofJdk, handshakes);
   }
 
   /** The arithmetic of a handshake must not delay heartbeats. */

@@ -23,6 +23,13 @@
  *   <li>A client offers no elliptic curve.
  * </ul>
  *
+ * <p>Replication uses BoringSSL once TLS between nodes is required. It uses the JDK's TLS for the
+ * same settings and key stores as a listener, and between two nodes whose keys BoringSSL refuses.
+ * Other connections between nodes always use the JDK's TLS.
+ *
+ * <p>The JDK renews the keys of a TLS 1.3 connection after 128 GiB. BoringSSL renews them only when
+ * the other side asks.
+ *
  * <p>A handshake may take 30 s and 96 KiB. A listener works on 512 handshakes at once. While more
  * are waiting, a client that takes over 2 s for a step is disconnected.
  */

@@ -107,7 +107,7 @@ public final class BrokerTlsKeys {
   public static final ConfigKey<String> SSL_PROVIDER =
       TLS_KEYS.add(
           ofText("ssl.provider", null, oneOfIgnoringCase("SunJSSE", "BoringSSL").orEmpty()),
-          "SunJSSE for the JDK's TLS. Default: BoringSSL where it can do the same; the log says"
+          "SunJSSE for the JDK's TLS, also in replication. Default: BoringSSL where it can do the same; the log says"
               + " which is used, and why. BoringSSL: also with ssl.client.auth, for clients with"
               + " RSA, P-256 or P-384 keys.");
 

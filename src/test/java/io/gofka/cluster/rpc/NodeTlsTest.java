@@ -47,8 +47,8 @@ class NodeTlsTest {
   @TempDir Path folder;
 
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-  private TalkingNode server;
-  private TalkingNode client;
+  TalkingNode server;
+  TalkingNode client;
 
   @BeforeEach
   void start() throws IOException {
@@ -89,13 +89,14 @@ class NodeTlsTest {
                     keys.toString(),
                     "ssl.truststore.location",
                     ca.toString())),
-            true);
+            true,
+            "");
     tls.load();
     return Optional.of(tls);
   }
 
   private static Optional<NodeTls> optional(Optional<NodeTls> required) {
-    NodeTls tls = new NodeTls(required.orElseThrow().load().settings(), false);
+    NodeTls tls = new NodeTls(required.orElseThrow().load().settings(), false, "");
     tls.load();
     return Optional.of(tls);
   }
@@ -126,12 +127,13 @@ class NodeTlsTest {
   }
 
   /** It keeps its TLS sessions from one connection to the next. */
-  private NodeDialer dialer(Optional<NodeTls> tls) {
+  NodeDialer dialer(Optional<NodeTls> tls) {
     Greetings greetings = new Greetings(client.bus, new Leaders(true));
-    return client.call(
-        () ->
-            Future.succeededFuture(
-                new NodeDialer(client.vertx, settings(tls), greetings, new SplittableRandom(1))));
+    return client.call(() -> Future.succeededFuture(newDialer(settings(tls), greetings)));
+  }
+
+  NodeDialer newDialer(RpcSettings settings, Greetings greetings) {
+    return new NodeDialer(client.vertx, settings, greetings, new SplittableRandom(1));
   }
 
   private String dial(NodeDialer dialer, HostPort address) {
@@ -269,7 +271,7 @@ class NodeTlsTest {
     Await.until(() -> reason + " in " + logged(), () -> logged().contains(reason));
   }
 
-  private void restartServer(Optional<NodeTls> tls) {
+  void restartServer(Optional<NodeTls> tls) {
     server.close();
     server = new TalkingNode("a", "one", settings(tls));
   }

@@ -7,6 +7,7 @@ import io.gofka.common.HostPort;
 import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
 /** What is known of a process when none of its host's addresses takes a connection. */
@@ -22,6 +23,15 @@ class SeveralAddressesTest {
       NotConnected failure = new NotConnected(new HostPort("host", 1), cause);
       assertEquals(gone, NodeConnection.isRefusal(failure), atOne + " and " + atOther);
     }
+  }
+
+  /** The dialer then tries another way of connecting. */
+  @Test
+  void failedHandshakeCountsBesideASilentAddress() {
+    Exception ofTls = new SSLHandshakeException("handshake_failure");
+
+    assertEquals(ofTls, NodeConnection.ofBoth(ofTls, silent));
+    assertEquals(ofTls, NodeConnection.ofBoth(silent, ofTls));
   }
 
   @Test

@@ -199,6 +199,7 @@ class SlowHandshakesTest {
                 keys.toString(),
                 "ssl.truststore.location",
                 trusted.toString())),
-        true);
+        true,
+        "");
   }
 }

@@ -56,7 +56,8 @@ public final class ReplicaFetcherVerticle extends ImageVerticle {
   @Override
   public Future<?> start() {
     SplittableRandom random = new SplittableRandom();
-    dialer = new NodeDialer(vertx, settings, new Greetings(bus, new Leaders(true)), random);
+    dialer =
+        NodeDialer.forReplication(vertx, settings, new Greetings(bus, new Leaders(true)), random);
     backoffs = () -> new Backoff(Limits.REPLICA_BACKOFF_MS, Limits.MAX_REPLICA_BACKOFF_MS, random);
     return handlers
         .listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults)

@@ -1,8 +1,10 @@
 package io.gofka.cluster.rpc.socket;
 
+import io.gofka.broker.network.HeapCumulator;
 import io.gofka.cluster.internals.Http2Pipeline;
 import io.gofka.common.internals.Contexts;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -11,6 +13,8 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FlowController;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -79,8 +83,22 @@ public final class Handover {
             windows(state.local().flowController(), streamId),
             windows(state.remote().flowController(), streamId),
             http2.encoder().configuration().frameSizePolicy().maxFrameSize());
+    prepareForRecords();
     socket.replace(http2, firstData, pipeline.stopDecoding());
     return socket;
+  }
+
+  private void prepareForRecords() {
+    // Netty's default allocator asks the system for most large buffers, and gets zeroed pages.
+    channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      tls.setWrapDataSize(
+          0); // Encrypts each buffer where it lies, into one buffer for all its TLS records.
+      if (!(tls.engine() instanceof ReferenceCountedOpenSslEngine)) {
+        tls.setCumulator(HeapCumulator.INSTANCE);
+      }
+    }
   }
 
   private Windows windows(Http2FlowController controller, int streamId) {

@@ -4,11 +4,13 @@ import static io.netty.handler.codec.http2.Http2CodecUtil.CONNECTION_STREAM_ID;
 import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Promise;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
@@ -26,12 +28,18 @@ final class OutgoingFrames {
   /** Up to this size, a copy of the data costs less than a second buffer. */
   private static final int MAX_COPIED_BYTES = 8 * 1024;
 
+  /**
+   * BoringSSL makes a TLS record of each part of a buffer. For smaller parts, a copy costs less.
+   */
+  private static final int MIN_ENCRYPTED_PART_BYTES = 4 * 1024;
+
   private record Queued(ByteBuf data, Promise<Void> written) {}
 
   private final Channel channel;
   private final int streamId;
   private final Windows windows;
   private final int maxFrameBytes;
+  private final boolean isEncrypted;
   private final Deque<Queued> queue = new ArrayDeque<>();
   private final Runnable flushing = this::flush;
   private long unsentBytes;
@@ -47,6 +55,7 @@ final class OutgoingFrames {
     this.streamId = streamId;
     this.windows = windows;
     this.maxFrameBytes = maxFrameBytes;
+    this.isEncrypted = channel.pipeline().get(SslHandler.class) != null;
   }
 
   /** Releases {@code data}, and then completes {@code written}. */
@@ -94,7 +103,7 @@ final class OutgoingFrames {
     ByteBuf data = next.data();
     int bytes = (int) Math.min(windows.freeBytes(), Math.min(maxFrameBytes, data.readableBytes()));
     ByteBuf last;
-    if (bytes <= MAX_COPIED_BYTES) {
+    if (bytes <= MAX_COPIED_BYTES || (isEncrypted && hasSmallParts(data))) {
       last = dataHeader(bytes, bytes).writeBytes(data, bytes);
     } else {
       channel.write(dataHeader(bytes, 0), channel.voidPromise());
@@ -122,6 +131,11 @@ final class OutgoingFrames {
                 next.written().complete(null, result.cause());
               }
             });
+  }
+
+  private static boolean hasSmallParts(ByteBuf data) {
+    return data instanceof CompositeByteBuf parts
+        && parts.capacity() / parts.numComponents() < MIN_ENCRYPTED_PART_BYTES;
   }
 
   void ping() {

@@ -77,7 +77,8 @@ class ReplicaLinkFaultsTest {
                 Map.of(
                     "ssl.keystore.location", keys.toString(),
                     "ssl.truststore.location", trusted.toString())),
-            true);
+            true,
+            "");
     tls.load();
     return new RpcSettings(
         new HostPort("127.0.0.1", 0),

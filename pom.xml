@@ -6,7 +6,7 @@
 
   <groupId>io.gofka</groupId>
   <artifactId>gofka</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <name>Gofka</name>
   <description>A Kafka for the JVM on Vert.x: one fat jar per node, any unmodified Kafka client.</description>
   <licenses>

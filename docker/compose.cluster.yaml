@@ -6,7 +6,7 @@
 name: gofka-cluster
 
 x-node: &node
-  image: gofka:${GOFKA_VERSION:-0.3.0}
+  image: gofka:${GOFKA_VERSION:-0.4.0}
   build: {context: .., dockerfile: docker/Dockerfile}
   stop_grace_period: 30s
 

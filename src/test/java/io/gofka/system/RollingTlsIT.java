@@ -2,11 +2,14 @@ package io.gofka.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
 import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -21,6 +24,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +115,37 @@ class RollingTlsIT {
         assertEquals(List.of(), admin.endAndCheck());
         assertEquals(List.of(), load.endAndCheck());
       }
+    }
+  }
+
+  @Test
+  @Needs(Need.LINUX)
+  void boringSslReplicatesToAndFromRelease030() throws Exception {
+    use(required);
+    try (var cluster = Cluster.combined(3, SETTINGS, it -> new GofkaProcess(it, environment))) {
+      install(cluster.node(1), EarlierRelease.V0_3_0.jar());
+      cluster.start();
+      String log = cluster.node(2).log();
+      assertTrue(log.contains("Replication encrypts with BoringSSL"), log);
+      try (var load = new ReplicatedLoad(cluster.bootstrap(), "mixed", List.of("none"))) {
+        load.start();
+        Await.until("300 records are stored", () -> load.history().acknowledgements(0) >= 300);
+        // With acks=all, a follower that gets no records has left the in-sync replicas by now.
+        load.awaitProgress();
+        load.awaitInSync();
+        assertEquals(Set.of(1, 2, 3), leaders(cluster, load.topic()));
+        assertEquals(List.of(), load.endAndCheck());
+        assertEquals(List.of(), load.history().surfaced());
+      }
+    }
+  }
+
+  private static Set<Integer> leaders(Cluster cluster, String topic) throws Exception {
+    try (var admin = KafkaClients.admin(cluster.bootstrap())) {
+      var topics = KafkaClients.get(admin.describeTopics(Set.of(topic)).allTopicNames());
+      return topics.get(topic).partitions().stream()
+          .map(partition -> partition.leader().id())
+          .collect(Collectors.toSet());
     }
   }
 

@@ -79,7 +79,9 @@ class MirrorPageIT {
     String script =
         example.command().replace(SOURCE, source.bootstrap())
             + (example.output().contains(ANSWERED) ? " <<< y" : "");
-    String expected = comparable(example.output().replace(ANSWERED, "[y/N] "));
+    // The test loses its source after all records are copied, and a count of 0 has no "up to".
+    String output = example.output().replaceFirst("up to \\d+( records were missing)", "0$1");
+    String expected = comparable(output.replace(ANSWERED, "[y/N] "));
     var printed = new AtomicReference<String>();
     boolean isStatus = example.command().matches("gofka mirror( \\w+)?");
     Await.until(

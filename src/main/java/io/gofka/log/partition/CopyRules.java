@@ -84,13 +84,16 @@ public final class CopyRules {
   }
 
   /**
-   * Whether the batches have to prove the last rule because records were given up. A restored
-   * marker may stand at another offset than the lost marker. A replica that can read the lost
-   * offsets again has a record in its place.
+   * Whether the batches have to prove the last rule because records may have been given up. A
+   * restored marker may stand at another offset than the lost marker. A replica that can read the
+   * lost offsets again has a record in its place.
+   *
+   * <p>A replica that has copied such a gap from a compacted log knows the gap only as expired.
    */
   public boolean mayHaveMovedMarkers(long startOffset, Copy copy) {
-    long ownEnd = log.compaction().removals().and(taken).givenUpEndOffset();
-    return Math.max(ownEnd, copy.source().givenUpEndOffset()) > startOffset;
+    long ownEnd = log.compaction().removals().and(taken).continuableFrom();
+    return Math.max(ownEnd, copy.source().givenUpEndOffset()) > startOffset
+        || expiredEndOffset(startOffset, copy) > 0;
   }
 
   /** The repair has taken a copy that may differ from the damaged batches. */

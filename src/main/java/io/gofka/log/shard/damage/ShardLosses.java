@@ -36,7 +36,7 @@ final class ShardLosses {
           + " batch of its transaction, so a follower that can be elected could miss the commit.";
   private static final String POSSIBLE_MARKER =
       "Offset %s is lost above the high watermark. A follower that can be elected could miss the"
-          + " marker of a transaction whose records were given up earlier.";
+          + " marker of a transaction whose records were removed earlier.";
   private static final String AWAIT_HIGH_WATERMARK =
       " Run the command again when the high watermark has passed that offset. If too few"
           + " replicas are in sync for that, lower the topic's min.insync.replicas until the offsets"
@@ -208,12 +208,13 @@ final class ShardLosses {
     }
 
     /**
-     * The last lost offset above the high watermark, if the log has given up offsets before. A
+     * The last lost offset above the high watermark, if offsets may have been given up before. A
      * follower may still know an open transaction whose records were all among these offsets. This
-     * log doesn't, if it has copied the gap or has recovered its producers from the batches.
+     * log doesn't, if it has copied the gap or has recovered its producers from the batches. A gap
+     * that was copied from a compacted log counts only as expired.
      */
     private Optional<Long> possibleMarkerOfForgottenTransaction(List<OffsetRange> lost) {
-      if (log.compaction().removals().givenUpEndOffset() == 0) {
+      if (log.compaction().removals().continuableFrom() == 0) {
         return Optional.empty();
       }
       return lost.stream()

@@ -23,6 +23,7 @@ import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
@@ -99,13 +100,40 @@ public final class OrphanVerticle extends BusVerticle {
 
   private Future<?> round(ClusterImage image) {
     if (image.topic(TopicImage.TRANSACTION_STATE).isEmpty()) {
-      return Future.succeededFuture();
+      return roundWithoutCoordinators(image);
     }
     return look()
         .map(open -> suspects.onLook(open, blocking, clock.nowMs()))
         .compose(due -> orphansAmong(due, image))
         .compose(orphans -> end(orphans, image))
         .compose(ended -> catchUp(image));
+  }
+
+  /**
+   * A promotion misses a transaction of the source that only a follower knows. When that follower
+   * leads, the cluster may never have had a coordinator.
+   *
+   * <p>An inherited transaction is due at the second look, so the image is newer than the election.
+   * That image would show a coordinator that owns the transaction.
+   */
+  private Future<?> roundWithoutCoordinators(ClusterImage image) {
+    if (image.mirrors().topics().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return look()
+        .map(open -> suspects.onLook(open, Set.of(), clock.nowMs()))
+        .compose(
+            due ->
+                Future.join(
+                    due.stream()
+                        .filter(each -> each.inherited() && isInPromotedTopic(each, image))
+                        .map(orphan -> end(orphan, Claim.NONE))
+                        .toList()));
+  }
+
+  private static boolean isInPromotedTopic(Unended transaction, ClusterImage image) {
+    return TopicWriters.of(image, transaction.writer().partition().topicId())
+        == TopicWriters.CLIENTS_AFTER_PROMOTION;
   }
 
   private Future<List<Unended>> look() {

@@ -16,7 +16,10 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -58,19 +61,13 @@ class OrphanVerticleTest {
     return Future.succeededFuture(List.of(new Written(ORDERS, ErrorCode.NONE, 9)));
   }
 
-  @Test
-  void withoutVerificationOnlyAnOrphanThatHoldsUpAMarkerIsAborted() throws Exception {
-    var metadata = new CoordinatorDriver();
-    metadata.topic(TopicImage.TRANSACTION_STATE, 1);
-    var found =
-        new Found(List.of(orphanOf(7), orphanOf(8)), List.of(), List.of(orphanOf(8).writer()));
+  private void start(ClusterImage image, Found found, BrokerConfig config) throws Exception {
     new TestLoop(vertx)
         .run(
             () ->
                 Future.all(
                     bus.serve(
-                        ImageAddresses.METADATA_IMAGE,
-                        asked -> Future.succeededFuture(metadata.image())),
+                        ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
                     bus.serve(
                         LogAddresses.LOG_DOUBTFUL_TRANSACTIONS.at(0),
                         asked -> Future.succeededFuture(found)),
@@ -80,9 +77,38 @@ class OrphanVerticleTest {
                             Future.succeededFuture(
                                 Collections.nCopies(asked.writers().size(), Claim.NONE))),
                     bus.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write)));
-    var config = BrokerConfig.of(Map.of("transaction.partition.verification.enable", "false"));
     TestLoop.await(
         vertx.deployVerticle(new OrphanVerticle(bus, 1, new LogShards(1), config, Clock.SYSTEM)));
+  }
+
+  @Test
+  void withoutCoordinatorsOnlyAnInheritedTransactionOfAPromotedTopicIsAborted() throws Exception {
+    var metadata = new CoordinatorDriver();
+    metadata.topic("orders", 1);
+    var promoted = new TopicIdPartition(metadata.topic("promoted", 1), "promoted", 0);
+    var recent = new Writer(promoted, 0, new ProducerIdAndEpoch(8, (short) 5));
+    var inherited = new Writer(promoted, 0, new ProducerIdAndEpoch(9, (short) 5));
+    var open =
+        List.of(
+            orphanOf(7), new Unended(recent, 8, -1, false), new Unended(inherited, 0, -1, true));
+    start(
+        Images.mirrored(metadata.image(), "promoted", State.PROMOTED),
+        new Found(open, List.of(), List.of(recent)),
+        BrokerConfig.DEFAULTS);
+
+    Await.until("a marker is written", () -> !markers.isEmpty());
+    assertEquals(9, markers.get(0).producerId());
+    assertEquals(EndTxnMarker.Type.ABORT, markers.get(0).type());
+  }
+
+  @Test
+  void withoutVerificationOnlyAnOrphanThatHoldsUpAMarkerIsAborted() throws Exception {
+    var metadata = new CoordinatorDriver();
+    metadata.topic(TopicImage.TRANSACTION_STATE, 1);
+    var found =
+        new Found(List.of(orphanOf(7), orphanOf(8)), List.of(), List.of(orphanOf(8).writer()));
+    var config = BrokerConfig.of(Map.of("transaction.partition.verification.enable", "false"));
+    start(metadata.image(), found, config);
 
     Await.until("a marker is written", () -> !markers.isEmpty());
     assertEquals(8, markers.get(0).producerId());

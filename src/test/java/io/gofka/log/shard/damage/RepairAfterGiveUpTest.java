@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.EndMirroring;
+import io.gofka.log.message.FindDoubtfulTransactions.Unended;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -488,6 +493,45 @@ class RepairAfterGiveUpTest {
             .filter(batch -> batch.baseOffset() == aborted)
             .map(RecordBatch::recordsCount)
             .toList());
+  }
+
+  /** The promotion writes no marker, so the transaction has to be aborted as an orphan. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nextLeaderHidesAndReportsATransactionThatThePromotionHasMissed(boolean isReadableAgain)
+      throws IOException {
+    long first = shards.putInTransaction(7, "unfinished");
+    shards.append(9);
+    shards.cluster.mirror(shards.id, State.COPYING);
+    damageBoth(first);
+    giveUpOnlyOnTheLeader();
+    if (isReadableAgain) {
+      shards.broker(2).disk().removeRot();
+    }
+    restartLeaderWithoutSnapshots();
+    shards.connect();
+    shards.age();
+
+    promote();
+    shards.cluster.lead("t", 2, 2, 2, 1);
+    shards.cluster.advance(2_000);
+
+    assertEquals(first, shards.log(2).lastStableOffset());
+    List<Unended> unended = shards.broker(2).shard().doubts().find().unended();
+    assertEquals(List.of(true), unended.stream().map(Unended::inherited).toList());
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    assertEquals(marker + 1, shards.log(2).lastStableOffset());
+    assertEquals(1, shards.log(2).reader().aborted(first, first + 1).size());
+  }
+
+  private void promote() {
+    shards.cluster.mirror(shards.id, State.ENDING);
+    List<EndMirroring.Ended> ended = new ArrayList<>();
+    var request = new EndMirroring(List.of(new EndMirroring.Ending(shards.id, 1)), 10_000);
+    shards.broker(1).shard().mirrors().end(request, ended::addAll);
+    shards.age();
+    assertEquals(ErrorCode.NONE, ended.get(0).error());
+    shards.cluster.mirror(shards.id, State.PROMOTED);
   }
 
   /** All markers have the same size, so the index doesn't tell them apart. */

@@ -232,6 +232,15 @@ class FollowerReplicaTest {
   }
 
   @Test
+  void joinedPushesAreAcknowledgedOnlyAsFarAsTheyAreDurable() {
+    begin();
+    follower.onLeader(push(101, 0, 2), 0);
+    follower.onLeader(push(101, 2, 5), 0);
+    log.with(5, 5).withUnsynced(3);
+    assertEquals(List.of(acked(101, 2)), follower.onAppended(2, 0));
+  }
+
+  @Test
   void highWatermarkGoesNoFurtherThanTheLog() {
     begin();
     assertEquals(List.of(), follower.onLeader(watermark(101, 7, 0), 0));

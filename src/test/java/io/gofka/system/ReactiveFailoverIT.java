@@ -12,13 +12,14 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.operators.multi.processors.UnicastProcessor;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
@@ -32,16 +33,22 @@ class ReactiveFailoverIT {
   private static final Topic<Integer, Integer> NUMBERS =
       Topic.of("numbers", Codec.int32(), Codec.int32());
 
+  private final UnicastProcessor<Integer> numbers = UnicastProcessor.create();
+  private final AtomicInteger answered = new AtomicInteger();
+
   private static int leader(Admin admin) throws Exception {
     var description = KafkaClients.get(admin.describeTopics(List.of("numbers")).allTopicNames());
     return description.get("numbers").partitions().get(0).leader().id();
   }
 
-  private static int killLeader(Cluster cluster, Admin admin, AtomicInteger answered)
-      throws Exception {
-    Await.until("records are acknowledged", () -> answered.get() > RECORDS / 10);
+  /** Sends half of the records, from {@code start} on. A fifth of that half follows the kill. */
+  private int killLeaderWhileSending(Cluster cluster, Admin admin, int start) throws Exception {
     int leader = leader(admin);
+    int heldBack = start + RECORDS * 2 / 5;
+    IntStream.range(start, heldBack).forEach(numbers::onNext);
+    Await.until("records are acknowledged", () -> answered.get() > start);
     cluster.node(leader).kill();
+    IntStream.range(heldBack, start + RECORDS / 2).forEach(numbers::onNext);
     return leader;
   }
 
@@ -56,19 +63,18 @@ class ReactiveFailoverIT {
         KafkaClients.get(
             admin.createTopics(List.of(topic.configs(Map.of("min.insync.replicas", "2")))).all());
 
-        AtomicInteger answered = new AtomicInteger();
         var sent =
             kafka
-                .sendAll(Multi.createFrom().range(0, RECORDS).map(i -> NUMBERS.record(i, i)))
+                .sendAll(numbers.map(i -> NUMBERS.record(i, i)))
                 .invoke(answered::incrementAndGet)
                 .collect()
                 .asList()
                 .subscribeAsCompletionStage();
-        int first = killLeader(cluster, admin, answered);
-        Await.until("another leader goes on", () -> answered.get() > RECORDS / 5);
+        int first = killLeaderWhileSending(cluster, admin, 0);
+        Await.until("another leader goes on", () -> answered.get() == RECORDS / 2);
         cluster.node(first).launch();
-        int second = killLeader(cluster, admin, answered); // One node is left until they are back.
-        assertTrue(answered.get() < RECORDS, "records are left for the next leader");
+        int second = killLeaderWhileSending(cluster, admin, RECORDS / 2);
+        numbers.onComplete();
         cluster.node(second).launch();
         cluster.node(first).awaitReady();
         cluster.node(second).awaitReady();

@@ -29,7 +29,7 @@ class DemoPagesIT {
           "/", "Every broker answers.",
           "/flow", "records a second.",
           "/events", "Drag the line back",
-          "/topics", "12 topics take",
+          "/topics", "13 topics take",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",

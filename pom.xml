@@ -59,7 +59,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries. The weekly workflow tries their newest patches. -->
     <vertx.version>5.2.3</vertx.version>

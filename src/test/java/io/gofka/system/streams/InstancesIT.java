@@ -174,6 +174,7 @@ class InstancesIT {
     whileLinesCome(() -> newB.await("it has its share", () -> newB.tasks(RUNNING).size() >= 4));
 
     assertEachWordIsCountedOnce();
+    Await.until("the new part has caught up", () -> hasReadAll("rolling.letters.repartition"));
     List<String> initials = values("initials").get("w");
     assertEquals(upTo(initials.size()), initials);
     assertEquals(0, linesWith("is deleted", newA) + linesWith("is deleted", newB));

@@ -223,7 +223,7 @@ public final class ShardRetries {
   private void tryAgain(ShardPartition partition) {
     if (partition.state() == LogState.UNOPENED) {
       outstanding++;
-      opening.reopen(partition, this::triedOne);
+      opening.reopen(partition, () -> onOpeningTried(partition));
     } else if (partition.state() == LogState.FULL) {
       serveAgain(partition);
     } else if (partition.state() == LogState.WRITES_REFUSED
@@ -231,6 +231,13 @@ public final class ShardRetries {
         && !partition.diskTasks().isRunning()) {
       repair(partition);
     }
+  }
+
+  private void onOpeningTried(ShardPartition partition) {
+    if (!partition.isDown()) {
+      announcements.announce(); // Or the broker would keep taking the replica out of the ISR.
+    }
+    triedOne();
   }
 
   private void repair(ShardPartition partition) {

@@ -17,6 +17,7 @@ import io.gofka.platform.bus.Loop;
 import io.gofka.platform.bus.ToBroker;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -63,6 +64,14 @@ public final class ShardPatches {
     return partition.state() == LogState.UNOPENED && !table.isStopping();
   }
 
+  /** No batch has a higher leader epoch. Empty if the image may be older than the log. */
+  private OptionalInt lastLeadersEpoch(ShardPartition partition) {
+    PartitionImage state = partition.image();
+    return table.isRegistered() && !state.awaitsRecoveredLeader()
+        ? OptionalInt.of(state.leaderEpoch() - (state.hasLeader() ? 0 : 1))
+        : OptionalInt.empty();
+  }
+
   /**
    * Each replica in turn begins a patch, since another replica's log may have diverged. All
    * replicas may continue the patch, this broker too: its file may have the only intact batch for
@@ -89,7 +98,7 @@ public final class ShardPatches {
         return;
       }
       first = replica;
-      patch = new UnopenedPatch(partition.directory().disk(), place);
+      patch = new UnopenedPatch(partition.directory().disk(), place, lastLeadersEpoch(partition));
       ask(0);
     }
 

@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -22,7 +23,9 @@ import java.util.OptionalLong;
  * here searches for the end of the damage, and a value that looks like a batch misleads nobody.
  *
  * <p>No later batch exists if the damage reaches the log's end. The copies must then fill the file
- * exactly, go on in the same leader epoch, and come from replicas that had all committed records.
+ * exactly, and share the log's history: each copy begins in the same leader epoch, or with a header
+ * that the file has. They must also come from replicas that had all committed records, unless no
+ * later leader can have written other batches there.
  */
 final class UnopenedPatch {
   private static final int MAX_BYTES = 32 << 20;
@@ -42,6 +45,7 @@ final class UnopenedPatch {
 
   private final Disk disk;
   private final DamagedPlace place;
+  private final OptionalInt lastLeadersEpoch;
   // From the first batch that the file lacks.
   private final ByteBuf lacking = Unpooled.buffer();
   private int position;
@@ -51,9 +55,10 @@ final class UnopenedPatch {
   private boolean isProven = true;
   private boolean mayEndLog = true;
 
-  UnopenedPatch(Disk disk, DamagedPlace place) {
+  UnopenedPatch(Disk disk, DamagedPlace place, OptionalInt lastLeadersEpoch) {
     this.disk = disk;
     this.place = place;
+    this.lastLeadersEpoch = lastLeadersEpoch;
     this.position = place.cut().position();
     this.nextOffset = place.cut().offset();
     this.lastEpoch = place.lastEpoch();
@@ -83,7 +88,10 @@ final class UnopenedPatch {
         if (!continues(batch)) {
           break;
         }
-        progress = add(batch, hadAllRecords, file);
+        boolean isSameEpoch = batch.partitionLeaderEpoch() == lastEpoch;
+        boolean mayHaveDiverged = batch == batches.get(0) && nextOffset > 0 && !isSameEpoch;
+        boolean isOfLastLeader = isSameEpoch && lastLeadersEpoch.equals(OptionalInt.of(lastEpoch));
+        progress = add(batch, isOfLastLeader || (hadAllRecords && !mayHaveDiverged), file);
         if (progress != Progress.NEEDS_MORE) {
           break;
         }
@@ -99,8 +107,10 @@ final class UnopenedPatch {
         && batch.recordsCount() == batch.lastOffsetDelta() + 1;
   }
 
-  private Progress add(RecordBatch batch, boolean hadAllRecords, DamagedFile file)
-      throws IOException {
+  /**
+   * @param isTrusted whether the batch needs no proof at the log's end
+   */
+  private Progress add(RecordBatch batch, boolean isTrusted, DamagedFile file) throws IOException {
     ByteBuf bytes = batch.bytes().slice(batch.start(), batch.sizeInBytes());
     ByteBuf identity = bytes.slice(0, IDENTITY_BYTES);
     if (position == file.size()) {
@@ -117,8 +127,7 @@ final class UnopenedPatch {
     if (!hasBatch) {
       lacking.writeBytes(bytes, 0, batch.sizeInBytes());
     }
-    boolean mayBranch = isProven && nextOffset > 0 && batch.partitionLeaderEpoch() != lastEpoch;
-    mayEndLog = hasHeader || (mayEndLog && hadAllRecords && !mayBranch);
+    mayEndLog = hasHeader || (mayEndLog && isTrusted);
     isProven = hasHeader;
     position += batch.sizeInBytes();
     nextOffset = batch.nextOffset();

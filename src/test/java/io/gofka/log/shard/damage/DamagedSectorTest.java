@@ -110,8 +110,11 @@ class DamagedSectorTest {
   }
 
   private void killAllWithoutALeader() throws IOException {
-    List<Integer> all = List.of(1, 2, 3);
-    shards.cluster.change("t", new PartitionImage(all, all, -1, 2, 100));
+    killAllWithoutALeader(2, List.of(1, 2, 3));
+  }
+
+  private void killAllWithoutALeader(int leaderEpoch, List<Integer> isr) throws IOException {
+    shards.cluster.change("t", new PartitionImage(List.of(1, 2, 3), isr, -1, leaderEpoch, 100));
     killAll();
     shards.connect();
     shards.cluster.advance(30_000);
@@ -197,6 +200,61 @@ class DamagedSectorTest {
     lose(3, 30 * batch, 40 * batch, Loss.ZEROED);
     killAllWithoutALeader();
     assertWhole(1, 2, 3);
+  }
+
+  @Test
+  void patchedReplicaIsNoLongerReportedAsFailed() throws IOException {
+    start(3);
+    append(RECORDS);
+    lose(1, 1, Loss.ZEROED);
+    killAllWithoutALeader();
+    assertWhole(1);
+    assertEquals(List.of(), shards.broker(1).host().unusable());
+  }
+
+  @Test
+  void replicaOutsideTheIsrPatchesALogsEndInTheLastLeadersEpoch() throws IOException {
+    start(3);
+    append(RECORDS);
+    lose(1, 50 * shards.batchBytes(0), written.length, Loss.GARBLED);
+    killAllWithoutALeader(2, List.of(1));
+    assertWhole(1);
+  }
+
+  @Test
+  void replicaOutsideTheIsrDoesNotPatchWhatALaterLeaderMayHaveWritten() throws IOException {
+    start(3);
+    append(RECORDS);
+    lose(1, 50 * shards.batchBytes(0), written.length, Loss.GARBLED);
+    killAllWithoutALeader(3, List.of(1));
+    assertEquals(LogState.UNOPENED, state(1));
+  }
+
+  @Test
+  void logsEndIsPatchedIntoANewEpochByACopyThatSharesTheBatchBefore() throws IOException {
+    start(3);
+    shards.append(10);
+    shards.cluster.lead("t", 1, 2, 1, 2, 3);
+    shards.cluster.advance(100);
+    append(5);
+    lose(1, 9 * shards.batchBytes(0) + RecordBatch.HEADER_BYTES, written.length, Loss.GARBLED);
+    killAllWithoutALeader(3, List.of(1, 2, 3));
+    assertWhole(1);
+  }
+
+  @Test
+  void logsEndIsNotPatchedByACopyThatHasDivergedBeforeTheDamage() throws IOException {
+    start(3);
+    shards.append(10);
+    shards.isolate(1);
+    append(10);
+    lose(1, 15 * shards.batchBytes(0), written.length, Loss.GARBLED);
+    shards.broker(1).kill();
+    shards.cluster.lead("t", 2, 2, 2, 3);
+    shards.cluster.advance(100);
+    shards.append(10);
+    killAllWithoutALeader(3, List.of(2, 3));
+    assertEquals(LogState.UNOPENED, state(1));
   }
 
   @Test

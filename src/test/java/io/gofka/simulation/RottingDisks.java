@@ -11,11 +11,9 @@ import io.gofka.log.report.RunFile;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.ColdBatch;
-import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
-import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -24,8 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +42,7 @@ final class RottingDisks {
   private static final List<String> DERIVED_FILES =
       List.of(LogFiles.INDEX, LogFiles.PRODUCERS, LogFiles.LEADER_EPOCHS);
 
-  private static final int SECTOR_BYTES = 512;
+  static final int SECTOR_BYTES = 512;
 
   /** Rotten bytes, and the offsets that they may cost; none outside a segment. */
   private record Rotten(
@@ -188,14 +184,14 @@ final class RottingDisks {
     return topic.partition((int) world.between(0, topic.partitions().size() - 1));
   }
 
-  private static List<String> files(MemoryDisk disk, TopicIdPartition partition, String suffix) {
+  static List<String> files(MemoryDisk disk, TopicIdPartition partition, String suffix) {
     String folder = LogDirectory.folderOf(partition) + "/";
     return disk.files(suffix).stream()
         .filter(path -> path.startsWith(folder) && disk.content(path).length > 0)
         .toList();
   }
 
-  private static long baseOffsetOf(String path) {
+  static long baseOffsetOf(String path) {
     return LogFiles.offset(path.substring(path.indexOf('/') + 1), LogFiles.SEGMENT).orElseThrow();
   }
 
@@ -284,7 +280,7 @@ final class RottingDisks {
 
   // ---- the last intact copy
 
-  private PartitionImage stateOf(TopicIdPartition partition) {
+  PartitionImage stateOf(TopicIdPartition partition) {
     return workload.topic(partition.topic()).orElseThrow().partitions().get(partition.partition());
   }
 
@@ -412,7 +408,7 @@ final class RottingDisks {
       // A log that is opened after this round's scrub needs another round.
       boolean areAllOpen = unscrubbed().isEmpty();
       spareAfterReassignments();
-      electWithoutUnopenedLogs();
+      new UnpatchableLogs(workload, this).electWithout();
       shards().forEach(SimulatedShard::scrub);
       world.runUntil(world.nowMicros() + 2 * World.SECONDS);
       isRepaired = areAllOpen && damage().isEmpty() && unscrubbed().isEmpty();
@@ -423,68 +419,6 @@ final class RottingDisks {
   /** Also the logs that wait for a patch. */
   List<DescribeDamage.Unscrubbed> unscrubbed() {
     return shards().stream().flatMap(shard -> shard.damage().unscrubbed().stream()).toList();
-  }
-
-  /**
-   * An election waits for a log that is too damaged to open, because that log may be the longest.
-   * The operator then does what the doctor says. No committed record may be lost by that.
-   */
-  private void electWithoutUnopenedLogs() {
-    Map<TopicIdPartition, List<Integer>> unopened = new TreeMap<>();
-    for (SimulatedBroker broker : workload.brokers()) {
-      workload.replicas(broker).stream()
-          .flatMap(there -> there.shard().damage().unscrubbed().stream())
-          .filter(log -> !stateOf(log.partition()).hasLeader())
-          .filter(log -> workload.isLossy(broker) || lacksProof(broker, log))
-          .map(DescribeDamage.Unscrubbed::partition)
-          .forEach(
-              partition ->
-                  unopened
-                      .computeIfAbsent(partition, id -> new ArrayList<>())
-                      .add(workload.idOf(broker)));
-    }
-    unopened.forEach(
-        (partition, brokerIds) -> {
-          var topic =
-              new ElectByLogsRequest.ElectByLogsTopic()
-                  .name(partition.topic())
-                  .partitions(List.of(partition.partition()));
-          new DataAdmin(workload.dataClients(), Set.of())
-              .command(
-                  Commands.ELECT_BY_LOGS,
-                  new ElectByLogsRequest().topics(List.of(topic)).withoutBrokers(brokerIds));
-        });
-  }
-
-  /**
-   * Whether no patch can be proven: a new leader epoch follows the damaged segment, and an open
-   * replica has lost that epoch's first batch.
-   */
-  private boolean lacksProof(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
-    MemoryDisk disk = workload.disk(broker);
-    List<String> paths = files(disk, log.partition(), LogFiles.SEGMENT);
-    long offset = log.damagedOffset().orElse(-1);
-    int next = (int) paths.stream().filter(path -> baseOffsetOf(path) <= offset).count();
-    if (next == 0 || next == paths.size()) {
-      return false;
-    }
-    long first = baseOffsetOf(paths.get(next));
-    int lastEpoch = epochs(disk, paths.get(next - 1)).stream().reduce(-1, Math::max);
-    return epochs(disk, paths.get(next)).stream().limit(1).anyMatch(epoch -> epoch > lastEpoch)
-        && damage().stream()
-            .filter(each -> each.partition().equals(log.partition()))
-            .anyMatch(each -> each.startOffset() <= first && first < each.endOffset());
-  }
-
-  private static List<Integer> epochs(MemoryDisk disk, String path) {
-    ByteBuf bytes = Unpooled.wrappedBuffer(disk.content(path));
-    List<Integer> epochs = new ArrayList<>();
-    for (long at = 0; at + RecordBatch.HEADER_BYTES <= bytes.writerIndex(); ) {
-      var batch = new RecordBatch(bytes, (int) at);
-      epochs.add(batch.partitionLeaderEpoch());
-      at += Math.max(RecordBatch.HEADER_BYTES, batch.sizeInBytes());
-    }
-    return epochs;
   }
 
   /** What the brokers have found, and not repaired. */

@@ -228,7 +228,7 @@ public final class LogRecovery {
     Proven proven = prove(found, active, recoveryPoint, synced);
     if (leftovers.contains(LogFiles.TRUNCATION)) {
       // Otherwise another crash could bring back the truncated records in the place of new ones.
-      repair(List.of(active), Math.max(found.provenOffset(), synced));
+      repair(List.of(active), Math.max(found.indexedOffset(), synced));
     }
     if (cleaned.equals(CleanerCheckpoint.UNKNOWN)) {
       // The possible gaps are known now: the segments found were valid.
@@ -376,7 +376,7 @@ public final class LogRecovery {
       toSync.addAll(toProve);
       toSync.remove(active);
       toSync.add(active);
-      repair(List.copyOf(toSync), Math.max(found.provenOffset(), syncedOffset));
+      repair(List.copyOf(toSync), Math.max(found.indexedOffset(), syncedOffset));
       if (toProve.isEmpty()) { // No index tells the next start of this sync.
         new SyncedOffsetFile(disk, folder, partition, syncedOffset)
             .advanceTo(active.endOffset())

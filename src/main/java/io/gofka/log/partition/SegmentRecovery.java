@@ -80,6 +80,7 @@ final class SegmentRecovery {
    * @param logStartOffset the first readable offset
    * @param provenOffset end of the range that is covered by indexes and was not scanned
    * @param lastProven the last record before it, with its leader epoch
+   * @param indexedOffset the highest offset that an index covers, also behind a lost index
    * @param proven the part of the last segment that its index covers
    * @param hasCutDamage see {@link LogDurability#hasCutDamage}
    * @param damage see {@link TailScan#damage}
@@ -92,6 +93,7 @@ final class SegmentRecovery {
       long logStartOffset,
       long provenOffset,
       Optional<OffsetAndEpoch> lastProven,
+      long indexedOffset,
       SegmentSummary proven,
       boolean hasCutDamage,
       List<OffsetRange> damage,
@@ -183,6 +185,9 @@ final class SegmentRecovery {
         logStartOffset,
         provenOffset,
         lastProven,
+        summaries.values().stream()
+            .mapToLong(SegmentSummary::endOffset)
+            .reduce(provenOffset, Math::max),
         proven,
         hasCutDamage,
         damage,

@@ -5,6 +5,7 @@ import io.gofka.log.aside.FolderCopy;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
+import io.gofka.log.partition.CopyRules;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
@@ -68,9 +69,49 @@ public final class ShardCopies {
           () -> UnopenedCopy.from(disk, request.partition(), request.startOffset()),
           reply,
           failure -> reply.accept(Copy.none(request.startOffset(), UNREADABLE)));
+    } else if (request.hasUnknownEnd()) {
+      copy(request, CopyBatches.MAX_BYTES, copy -> extendIntoEpoch(request, copy, reply));
     } else {
       copy(request, CopyBatches.MAX_BYTES, reply);
     }
+  }
+
+  /**
+   * An unopened log can join two copies only within a leader epoch. So a copy that ends with an
+   * epoch, as at the end of a segment, gets the following batches too.
+   */
+  private void extendIntoEpoch(CopyBatches request, Copy copy, Consumer<Copy> reply) {
+    long end = copy.endOffset();
+    if (logWith(request, copy)
+        .filter(log -> end < log.batchesEndOffset() && log.epochAt(end) != log.epochAt(end - 1))
+        .isEmpty()) {
+      reply.accept(copy);
+      return;
+    }
+    copy(
+        CopyBatches.from(request.partition(), end),
+        CopyBatches.MAX_BYTES - copy.batches().readableBytes(),
+        next -> {
+          if (next.covers(end) && logWith(request, copy).isPresent()) {
+            ByteBuf both = Unpooled.copiedBuffer(copy.batches(), next.batches());
+            extendIntoEpoch(
+                request,
+                new Copy(
+                    copy.startOffset(), next.endOffset(), both, next.leaderEpoch(), next.source()),
+                reply);
+          } else {
+            reply.accept(copy);
+          }
+        });
+  }
+
+  /** Empty if the copy has no batch, or if a truncation has given the log another history. */
+  private Optional<PartitionLog> logWith(CopyBatches request, Copy copy) {
+    return table
+        .partition(request.partition())
+        .filter(partition -> copy.batches().isReadable() && isReadable(partition))
+        .map(ShardPartition::log)
+        .filter(log -> new CopyRules(log).hasSameHistory(copy));
   }
 
   void copy(CopyBatches request, int maxBytes, Consumer<Copy> reply) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Lays other replicas' batches over a {@link DamagedPlace}, and writes them once they are proven to
@@ -138,10 +139,23 @@ final class UnopenedPatch {
     return position - place.cut().position() > MAX_BYTES ? Progress.UNFITTING : Progress.NEEDS_MORE;
   }
 
-  /** Such a batch is from another history. The first batch may only have a false leader epoch. */
+  /**
+   * Such a batch is from another history, unless only its offset differs from the patch, which no
+   * CRC protects. The first batch may only have a false leader epoch.
+   */
   private boolean coversIntactBatch(DamagedFile file) throws IOException {
     int start = position - lacking.readableBytes();
-    return file.find(start + 1, header -> header.baseOffset() > place.cut().offset()) < file.size();
+    Predicate<RecordBatch> isLater = header -> header.baseOffset() > place.cut().offset();
+    for (int at = file.find(start + 1, isLater);
+        at < file.size();
+        at = file.find(at + 1, isLater)) {
+      int afterOffset = at + RecordBatch.LENGTH_AT;
+      ByteBuf patched = lacking.slice(afterOffset - start, IDENTITY_BYTES - RecordBatch.LENGTH_AT);
+      if (!file.has(patched, afterOffset)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The base offset of the next segment that has bytes. */

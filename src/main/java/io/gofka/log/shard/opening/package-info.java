@@ -19,7 +19,7 @@
  * <ul>
  *   <li>A replica stays offline while no replica leads and no copy fits, as when the other replicas
  *       have compacted these batches. No copy fits either if the damage hides the last header of a
- *       leader epoch, and no replica gives that batch and the next in one copy.
+ *       leader epoch, and no open replica has both that batch and the next intact.
  *   <li>A partition's only replica gets one damaged range, from the first damage to the last. If no
  *       intact batch shows where that range ends, the log ends before it, and the rest is set
  *       aside.

@@ -202,6 +202,49 @@ class DamagedSectorTest {
     assertWhole(1, 2, 3);
   }
 
+  /** The CRC doesn't cover the offset, so the last batch looks like a batch of another history. */
+  @Test
+  void damageThatEndsInTheOffsetOfTheLastBatchIsPatched() throws IOException {
+    start(3);
+    append(RECORDS);
+    int last = written.length - shards.batchBytes(0);
+    lose(1, last - 20, last + 4, Loss.GARBLED);
+    killAllWithoutALeader();
+    assertWhole(1);
+  }
+
+  @Test
+  void patchReachesAcrossLeaderEpochsWithWhichTheOtherReplicasBeginSegments() throws IOException {
+    start(3);
+    for (int epoch = 2; epoch <= 3; epoch++) {
+      shards.append(3);
+      shards.log(2).rollEarly(ManualShardHost.NOW);
+      shards.log(3).rollEarly(ManualShardHost.NOW);
+      shards.cluster.lead("t", 1, epoch, 1, 2, 3);
+      shards.cluster.advance(100);
+    }
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, batch, 8 * batch, Loss.ZEROED);
+    killAllWithoutALeader(4, List.of(1, 2, 3));
+    assertWhole(1);
+  }
+
+  @Test
+  void lostIndexDoesNotMakeDamageInALaterIndexedBatchFatal() throws IOException {
+    start(3);
+    shards.append(3);
+    shards.log(1).rollEarly(ManualShardHost.NOW);
+    shards.append(3);
+    shards.broker(1).restart();
+    shards.age();
+    shards.flip(1, 4, shards.batchBytes(4) - 1);
+    disk(1).delete(LogFiles.index(shards.log(1).folder(), 0));
+    killAllWithoutALeader();
+    assertEquals(LogState.SERVING, state(1));
+    assertEquals(6, shards.log(1).logEndOffset());
+  }
+
   @Test
   void patchedReplicaIsNoLongerReportedAsFailed() throws IOException {
     start(3);

@@ -1,8 +1,12 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
 import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.UnreadableException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +26,8 @@ public final class AbortedLoad {
   /**
    * @param known the transactions, if they are in memory
    */
-  private record Source(Segment segment, int count, Optional<List<AbortedTransaction>> known) {}
+  private record Source(
+      Segment segment, long endOffset, int count, Optional<List<AbortedTransaction>> known) {}
 
   AbortedLoad(Disk disk, PartitionLog log, List<Segment> segments) {
     this.rebuild = AbortedRebuild.of(disk, log.folder(), segments);
@@ -31,7 +36,7 @@ public final class AbortedLoad {
       if (segment.abortedCount() > 0) {
         Optional<List<AbortedTransaction>> known =
             segment.knowsAborted() ? Optional.of(List.copyOf(segment.aborted())) : Optional.empty();
-        sources.add(new Source(segment, segment.abortedCount(), known));
+        sources.add(new Source(segment, segment.endOffset(), segment.abortedCount(), known));
       }
     }
   }
@@ -56,6 +61,34 @@ public final class AbortedLoad {
       }
     }
     return List.of();
+  }
+
+  /**
+   * @param unlisted the segments whose lists are damaged, and can't be rebuilt from damaged batches
+   */
+  record Lists(List<AbortedTransaction> aborted, List<OffsetRange> unlisted) {}
+
+  /** Loads as much as damage allows. */
+  Lists loadReadable() throws IOException {
+    List<AbortedTransaction> aborted = new ArrayList<>();
+    List<OffsetRange> unlisted = new ArrayList<>();
+    for (Source source : sources) {
+      try {
+        aborted.addAll(load(source));
+      } catch (LogCorruptException | UnreadableException indexAndBatchesAreDamaged) {
+        unlisted.add(new OffsetRange(source.segment().baseOffset(), source.endOffset()));
+      }
+    }
+    return new Lists(aborted, unlisted);
+  }
+
+  /** See {@link AbortedRebuild#producersBefore}; empty if earlier segments are damaged. */
+  Optional<ProducerState> producersBefore(long baseOffset) throws IOException {
+    try {
+      return Optional.of(rebuild.producersBefore(baseOffset));
+    } catch (LogCorruptException | UnreadableException damaged) {
+      return Optional.empty();
+    }
   }
 
   private List<AbortedTransaction> load(Source source) throws IOException {

@@ -54,8 +54,22 @@ public final class AbortedRebuild {
 
   /** May only run while no segment can be renamed. */
   public List<AbortedTransaction> run() throws IOException {
-    // Only open transactions matter here, and those are kept whatever the limit is.
-    ProducerState state = new ProducerState(new ProducerMemory(0));
+    return run(noProducers());
+  }
+
+  /** The state whose open transactions are those at the start of a segment. */
+  ProducerState producersBefore(long baseOffset) throws IOException {
+    ProducerState state = noProducers();
+    upTo(baseOffset - 1).run(state);
+    return state;
+  }
+
+  /** Only open transactions matter here, and they are kept whatever the limit is. */
+  private static ProducerState noProducers() {
+    return new ProducerState(new ProducerMemory(0));
+  }
+
+  private List<AbortedTransaction> run(ProducerState state) throws IOException {
     List<AbortedTransaction> aborted = new ArrayList<>();
     List<String> names = disk.list(folder);
     for (Part part : parts) {

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
@@ -98,7 +99,10 @@ public final class LogCleaning {
    * @param file open; the receiver of this record has to release it
    */
   public record Replaced(
-      long baseOffset, DiskFile file, Indexed indexed, List<AbortedTransaction> aborted) {}
+      long baseOffset,
+      DiskFile file,
+      Indexed indexed,
+      Optional<List<AbortedTransaction>> aborted) {}
 
   /**
    * The result for a group: a new segment, durable under a temporary name, unless nothing has
@@ -361,7 +365,11 @@ public final class LogCleaning {
         abortedBySegment.getOrDefault(segment.baseOffset(), List.of());
     old.abortedTransactions(aborts.size());
     replaced.add(
-        new Replaced(segment.baseOffset(), file, new Indexed(old.summary(), old.index()), aborts));
+        new Replaced(
+            segment.baseOffset(),
+            file,
+            new Indexed(old.summary(), old.index()),
+            Optional.of(aborts)));
     return changed;
   }
 

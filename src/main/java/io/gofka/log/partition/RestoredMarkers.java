@@ -34,6 +34,9 @@ import java.util.stream.LongStream;
  * <p>The producer state also has the offsets of the markers above the high watermark. These markers
  * keep their offsets, because an in-sync follower may end before them, and can't copy the log
  * again. Only the transaction's first batch names the producer of such a commit marker.
+ *
+ * <p>Where a segment's list is damaged, only the markers tell the outcomes. See {@link
+ * #unknownOutcome}.
  */
 public final class RestoredMarkers {
   /** No coordinator has this epoch, so a replica that copies such a marker recognises it. */
@@ -51,6 +54,10 @@ public final class RestoredMarkers {
   private final Map<Long, Short> lastEpochs = new HashMap<>();
   private final Map<Long, Long> lastOffsets = new HashMap<>();
   private final List<Need> needs = new ArrayList<>();
+  // The segments whose aborted transactions are unknown.
+  private final List<OffsetRange> unlisted;
+  // From the first record to the next marker, for records that these segments may have aborted.
+  private final List<OffsetRange> maybeAborted = new ArrayList<>();
 
   /** What a marker's batch consists of. */
   public record Marker(
@@ -93,12 +100,13 @@ public final class RestoredMarkers {
    * @param unreplicatedMarkers their offsets, by the first offsets of their transactions
    */
   RestoredMarkers(
-      List<AbortedTransaction> aborted,
+      AbortedLoad.Lists lists,
       List<ActiveProducer> atStart,
       List<ActiveProducer> atEnd,
       Map<Long, Long> unreplicatedMarkers) {
     this.unreplicatedMarkers = unreplicatedMarkers;
-    for (AbortedTransaction each : aborted) {
+    this.unlisted = lists.unlisted();
+    for (AbortedTransaction each : lists.aborted()) {
       addUncommitted(each.producerId(), each.firstOffset(), each.lastOffset());
       known.put(
           each.lastOffset(),
@@ -158,6 +166,7 @@ public final class RestoredMarkers {
    */
   public void onBatch(RecordBatch batch, boolean isCopy) {
     if (Filler.is(batch)) {
+      unended.values().forEach(records -> noteIfUnlisted(records, batch.baseOffset()));
       unended.clear();
     }
     if (!batch.hasProducerId() || batch.recordsCount() == 0) {
@@ -173,6 +182,7 @@ public final class RestoredMarkers {
     }
     if (batch.isControl()) {
       known.remove(offset);
+      continued.ifPresent(records -> noteIfUnlisted(records, offset));
     } else if (batch.isTransactional()) {
       if (unreplicatedMarkers.containsKey(offset)) { // An abort marker is known already.
         known.putIfAbsent(
@@ -204,6 +214,31 @@ public final class RestoredMarkers {
   private void need(Unended records, long beforeOffset) {
     long endOffset = Math.min(beforeOffset, nextUncommitted(records));
     needs.add(new Need(records, endOffset));
+    noteIfUnlisted(records, endOffset);
+  }
+
+  /** An unfitting copy has only committed records. */
+  private void noteIfUnlisted(Unended records, long lastOffset) {
+    if (!records.areCopies
+        && unlisted.stream()
+            .anyMatch(
+                it -> it.startOffset() <= lastOffset && records.firstOffset < it.endOffset())) {
+      maybeAborted.add(new OffsetRange(records.firstOffset, lastOffset));
+    }
+  }
+
+  /**
+   * After {@link #takeReplaced}: the first offset of a transaction whose marker may be among these
+   * offsets, and which a damaged list may have named as aborted.
+   */
+  public Optional<Long> unknownOutcome(List<OffsetRange> gaps) {
+    return maybeAborted.stream()
+        .filter(
+            it ->
+                gaps.stream()
+                    .anyMatch(gap -> gap.countBetween(it.startOffset(), it.endOffset()) > 0))
+        .map(OffsetRange::startOffset)
+        .findFirst();
   }
 
   /**
@@ -290,7 +325,7 @@ public final class RestoredMarkers {
     boolean continuesBucket = log.tier().visibleStartOffset() < start;
     return () ->
         new RestoredMarkers(
-            aborted.load().values().stream().flatMap(List::stream).toList(),
+            aborted.loadReadable(),
             continuesBucket ? producersAt(start, log) : List.of(),
             atEnd,
             unreplicatedMarkers);

@@ -8,6 +8,7 @@ import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCleaning.Replaced;
+import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.IndexFile.Indexed;
@@ -27,6 +28,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ public final class SegmentRewrite {
   private final String path;
   private final long nextBaseOffset;
   private final long visibleStartOffset;
+  private final boolean continuesBucket;
   private final AbortedLoad abortedLoad;
   private final DiskFile file;
   private final SegmentPatch patch;
@@ -67,10 +70,13 @@ public final class SegmentRewrite {
   private final Deque<Span> spans = new ArrayDeque<>();
   private Optional<CleanedSegment> output = Optional.empty();
   private Optional<Indexed> old = Optional.empty();
-  private List<AbortedTransaction> aborted = List.of();
+  // Empty if the index is damaged too.
+  private Optional<List<AbortedTransaction>> aborted = Optional.empty();
   // Those of the new segment.
   private List<AbortedTransaction> stillAborted = List.of();
-  private boolean knowsAborted;
+  // Without the old list, this state finds the aborted transactions in the written batches.
+  private Optional<ProducerState> producers = Optional.empty();
+  private final List<AbortedTransaction> foundAborted = new ArrayList<>();
   // Everything below it is written.
   private long offset;
 
@@ -97,6 +103,7 @@ public final class SegmentRewrite {
     this.path = segment.path();
     this.nextBaseOffset = log.compaction().nextBaseOffset(LogCompaction.shape(segment));
     this.visibleStartOffset = log.tier().visibleStartOffset();
+    this.continuesBucket = visibleStartOffset < log.logStartOffset();
     this.abortedLoad = abortedLoad;
     this.offset = segment.baseOffset();
     this.file = segment.file().retain();
@@ -206,16 +213,25 @@ public final class SegmentRewrite {
 
   private void loadAborted() throws IOException {
     try {
-      aborted = abortedLoad.load(target.baseOffset());
-      stillAborted = aborted;
-      knowsAborted = true;
+      stillAborted = abortedLoad.load(target.baseOffset());
+      aborted = Optional.of(stillAborted);
     } catch (LogCorruptException | UnreadableException indexAndSegmentAreDamaged) {
-      // Every copy is refused, so that the log is copied again.
+      if (!continuesBucket) { // A transaction may have all its records in the bucket.
+        producers = abortedLoad.producersBefore(target.baseOffset());
+      }
     }
+  }
+
+  /**
+   * Otherwise every copy is refused, until earlier damage is repaired or the log is copied again.
+   */
+  private boolean knowsAborted() {
+    return aborted.isPresent() || producers.isPresent();
   }
 
   private void add(RecordBatch batch) throws IOException {
     output.orElseThrow().add(batch);
+    producers.flatMap(state -> state.appended(batch, 0)).ifPresent(foundAborted::add);
     if (batch.nextOffset() > visibleStartOffset) { // Deleted records need no marker.
       awaited.onBatch(batch);
     }
@@ -241,9 +257,19 @@ public final class SegmentRewrite {
    *     CopyRules}
    */
   public Filled fill(Copy copy, boolean mayDiffer) throws IOException {
+    return take(copy, mayDiffer && !mayLackUnlistedAbort(copy));
+  }
+
+  /** Without the old list, any open transaction may have had its abort marker in the damage. */
+  private boolean mayLackUnlistedAbort(Copy copy) {
+    return producers.filter(state -> state.openTransactions() > 0).isPresent()
+        && Math.max(copy.source().expiredEndOffset(), copy.source().givenUpEndOffset()) > offset;
+  }
+
+  private Filled take(Copy copy, boolean mayDiffer) throws IOException {
     Span span = spans.element();
     Optional<List<RecordBatch>> batches = batchesOf(copy, span);
-    if (batches.isEmpty() || !knowsAborted) {
+    if (batches.isEmpty() || !knowsAborted()) {
       return Filled.REFUSED;
     }
     boolean isSame = offset == span.offsets().startOffset() && patch.isSame(span, copy);
@@ -273,7 +299,7 @@ public final class SegmentRewrite {
     List<AbortedTransaction> before = stillAborted;
     var gone = Set.copyOf(withoutAbortMarker(copy, copy.verifiedBatches().orElse(List.of())));
     stillAborted = before.stream().filter(each -> !gone.contains(each)).toList();
-    Filled filled = fill(copy, true);
+    Filled filled = take(copy, true);
     if (filled == Filled.REFUSED) {
       stillAborted = before;
     }
@@ -335,8 +361,11 @@ public final class SegmentRewrite {
 
   /** Makes the new segment durable, and reads it back from the disk. */
   public Indexed complete() throws IOException {
-    if (!knowsAborted) {
+    if (!knowsAborted()) {
       throw new IOException("the aborted transactions of " + path + " can't be read");
+    }
+    if (aborted.isEmpty()) {
+      stillAborted = foundAborted;
     }
     CleanedSegment written = output.orElseThrow();
     written.complete(nextBaseOffset, stillAborted);

@@ -415,7 +415,8 @@ public final class Segment {
    * @param nowMs monotonic
    */
   public void installAborted(List<AbortedTransaction> loaded, long nowMs) {
-    if (!knowsAborted()) {
+    // The files of a pinned segment may belong to its replacement, which has other records.
+    if (!knowsAborted() && !pinned) {
       installAborted(loaded);
     }
     usedAtMs = nowMs;
@@ -606,8 +607,10 @@ public final class Segment {
    * segment.
    *
    * @param opened the file, owned by this segment from now on
+   * @param loadedAborts empty if they can't be read
    */
-  public void pin(DiskFile opened, Indexed loaded, List<AbortedTransaction> loadedAborts) {
+  public void pin(
+      DiskFile opened, Indexed loaded, Optional<List<AbortedTransaction>> loadedAborts) {
     if (file == null) {
       file = opened;
     } else {
@@ -617,7 +620,7 @@ public final class Segment {
       install(loaded);
     }
     if (aborted.isEmpty()) {
-      installAborted(loadedAborts);
+      loadedAborts.ifPresent(this::installAborted);
     }
     pinned = true;
   }

@@ -37,6 +37,10 @@ final class ShardLosses {
   private static final String POSSIBLE_MARKER =
       "Offset %s is lost above the high watermark. A follower that can be elected could miss the"
           + " marker of a transaction whose records were removed earlier.";
+  private static final String UNKNOWN_OUTCOME =
+      "The outcome of the transaction at offset %s is unknown, because its marker may be lost, and"
+          + " the leader's index of aborted transactions is damaged. Make another replica the leader"
+          + " and run the command again, or restore a backup.";
   private static final String AWAIT_HIGH_WATERMARK =
       " Run the command again when the high watermark has passed that offset. If too few"
           + " replicas are in sync for that, lower the topic's min.insync.replicas until the offsets"
@@ -179,7 +183,9 @@ final class ShardLosses {
 
     private void onRead(List<OffsetRange> lost, RestoredMarkers markers) {
       markers.takeReplaced(lost).forEach(it -> copies.remove(it.producerId(), it.offsets()));
-      var placed = markers.place(inOrder(lost, copies.gaps()), partition.visibleStartOffset());
+      List<OffsetRange> gaps = inOrder(lost, copies.gaps());
+      Optional<Long> unknown = markers.unknownOutcome(gaps);
+      var placed = markers.place(gaps, partition.visibleStartOffset());
       List<OffsetRange> all = inOrder(lost, copies.ranges());
       Optional<Long> unrestorable = markers.unrestorableMarker(lost);
       Optional<Long> possible = possibleMarkerOfForgottenTransaction(lost);
@@ -193,6 +199,8 @@ final class ShardLosses {
                 .formatted(UnfittingCopies.MAX_BYTES >> 20));
       } else if (!all.stream().allMatch(log.damage()::isKnown)) {
         fail("Some of the offsets were repaired meanwhile. Run the command again.");
+      } else if (unknown.isPresent()) {
+        fail(UNKNOWN_OUTCOME.formatted(unknown.get()));
       } else if (unrestorable.isPresent()) {
         fail(UNRESTORABLE_MARKER.formatted(unrestorable.get()) + AWAIT_HIGH_WATERMARK);
       } else if (possible.isPresent()) {

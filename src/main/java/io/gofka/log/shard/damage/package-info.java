@@ -33,6 +33,9 @@
  *   <li>A log for which no copy fits is set aside only if {@code min.insync.replicas} other
  *       replicas are in sync, one of them undamaged. Until then, a damaged leader hands over to an
  *       undamaged replica.
+ *   <li>If a segment's index is damaged too, the repair finds the aborted transactions in the
+ *       batches, after all earlier damage is repaired. No copy fits if the log's first records are
+ *       only in the bucket. Offsets that may have the marker of such a transaction aren't given up.
  *   <li>When offsets are given up, lost transaction markers are written anew, perhaps at other
  *       offsets. A later repair refuses a copy that would leave committed records without a marker.
  *       That check reads the log up to the damage.

@@ -204,7 +204,7 @@ class CompactedRepairTest {
   }
 
   @Test
-  void repairOfDeletedRecordsEndsIfTheAbortedTransactionsAreDamagedToo() throws IOException {
+  void deletedRecordsAreRepairedIfTheAbortedTransactionsAreDamagedToo() throws IOException {
     stop();
     start(1);
     configure("compact,delete", 0);
@@ -220,7 +220,7 @@ class CompactedRepairTest {
     assertTrue(compact(1));
     shards.cluster.advance(2_000);
 
-    assertTrue(disk.hasRot(shards.log(1).segments().get(0).path()));
+    assertFalse(disk.hasRot(shards.log(1).segments().get(0).path()));
     assertEquals(List.of(), disk.files(LogFiles.CLEANED));
   }
 
@@ -322,6 +322,24 @@ class CompactedRepairTest {
 
     assertSameTable();
     assertEquals(List.of(), shards.log(2).reader().aborted(0, marker + 1));
+  }
+
+  @Test
+  void abortedRecordsAreRemovedAlsoIfTheIndexThatListsThemIsDamaged() throws IOException {
+    long aborted = shards.putInTransaction(7, "key");
+    finishSegment();
+    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.putInTransaction(7, "next");
+    shards.end(7, EndTxnMarker.Type.COMMIT);
+    finishSegment();
+    compactUntilTombstonesExpire(2);
+    shards.damageLeadersMarkerAndIndex(marker);
+
+    shards.scrub(1);
+    shards.cluster.advance(2_000);
+
+    assertSameTable();
+    assertFalse(hasRecordAt(1, aborted));
   }
 
   @Test
@@ -609,21 +627,14 @@ class CompactedRepairTest {
   }
 
   @Test
-  void leaderWithoutAFittingCopyHandsOverAndKeepsItsLog() throws IOException {
-    shards.putInTransaction(7, "key");
-    long marker = shards.end(7, EndTxnMarker.Type.ABORT);
+  void leaderWithoutAFittingCopyHandsOverAndKeepsItsLog() {
+    put("other", "old");
+    put("other", "new");
     finishSegment();
-    finishSegment();
-    shards.isolate(1);
-    shards.broker(1).restart();
-    shards.cluster.lead("t", 1, 2, 1, 2);
-    // No copy fits a segment whose aborted transactions are unknown.
-    shards.broker(1).disk().delete(LogFiles.index(shards.log(1).folder(), 0));
-    shards.flip(1, marker, IN_RECORDS);
-    shards.connect();
+    assertTrue(compact(1));
+    configure("delete", 0); // The copy would have to be compacted.
 
-    shards.scrub(1);
-    shards.cluster.advance(2_000);
+    damageAReplacedRecordBeforeGaps();
     assertEquals(List.of(), shards.giveUp(List.of()).ranges());
     shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS + ShardRepairs.MAX_PAUSE_MS);
 

@@ -494,7 +494,7 @@ class RepairTest {
   }
 
   @Test
-  void replicaIsCopiedAgainIfItsAbortedTransactionsCannotBeRead() throws IOException {
+  void followerKeepsItsLogIfItsAbortedTransactionsCannotBeRead() throws IOException {
     shards = new RottingShards(3, Map.of());
     shards.putInTransaction(7, "key");
     long marker = shards.end(7, EndTxnMarker.Type.ABORT);
@@ -508,16 +508,10 @@ class RepairTest {
     shards.connect();
     shards.scrub(2);
 
-    for (int i = 0; i < 16; i++) {
-      shards.cluster.advance(ShardRepairs.COPY_AGAIN_MS / 5);
-    }
-
-    shards.cluster.lead("t", 1, 3, 1, 3); // As the controller does for an offline replica.
     shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
 
     assertAllIsRight();
-    assertEquals(
-        List.of("KEPT UNREPAIRED 0-42"), DivergingShards.setAside(shards.broker(2).disk()));
+    assertEquals(List.of(), DivergingShards.setAside(shards.broker(2).disk()));
   }
 
   // ---- the bucket

@@ -7,6 +7,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -20,6 +21,7 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ReplicatedShards;
@@ -167,6 +169,17 @@ final class RottingShards {
     broker(broker)
         .disk()
         .flip(segment(broker, offset).path(), at(broker, offset) + byteOfBatch, bit);
+  }
+
+  /** Broker 1 of two restarts first, so the segment's aborted transactions aren't in memory. */
+  void damageLeadersMarkerAndIndex(long marker) throws IOException {
+    isolate(1);
+    broker(1).restart();
+    cluster.lead("t", 1, 2, 1, 2);
+    String index = LogFiles.index(log(1).folder(), segment(1, marker).baseOffset());
+    broker(1).disk().flip(index, IndexFile.HEADER_BYTES, 0);
+    flip(1, marker, IN_RECORDS);
+    connect();
   }
 
   void makeUnreadable(int broker, long offset) {

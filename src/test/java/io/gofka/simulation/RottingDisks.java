@@ -110,7 +110,8 @@ final class RottingDisks {
       return;
     }
     if (world.chance(0.03)) {
-      broker.afterwards(0, shard.get()::scrub);
+      // A paused broker may have closed its logs by then.
+      broker.afterwards(0, () -> workload.replicas(broker).ifPresent(it -> it.shard().scrub()));
       return;
     }
     TopicIdPartition partition = anyPartition();
@@ -311,6 +312,16 @@ final class RottingDisks {
         });
   }
 
+  /** Rot vanishes if an election has committed its batch, which no other replica ever had. */
+  private void spareElectedOnlyCopies() {
+    var logs = new UnpatchableLogs(workload, this);
+    remaining().stream()
+        .filter(each -> each.isInSegment() && !each.isCommitted)
+        .filter(each -> stateOf(each.partition).isr().equals(List.of(workload.idOf(each.broker))))
+        .filter(each -> logs.hasOnlyCopy(each.broker, each.partition, each.path, each.position))
+        .forEach(this::remove);
+  }
+
   private void remove(Rotten place) {
     for (int at = place.position; at < place.position + place.length; at++) {
       workload.disk(place.broker).removeRot(place.path, at);
@@ -408,6 +419,7 @@ final class RottingDisks {
       // A log that is opened after this round's scrub needs another round.
       boolean areAllOpen = unscrubbed().isEmpty();
       spareAfterReassignments();
+      spareElectedOnlyCopies();
       new UnpatchableLogs(workload, this).electWithout();
       shards().forEach(SimulatedShard::scrub);
       world.runUntil(world.nowMicros() + 2 * World.SECONDS);

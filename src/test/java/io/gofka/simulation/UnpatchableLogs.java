@@ -9,6 +9,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.record.RecordBatch;
@@ -43,7 +44,11 @@ final class UnpatchableLogs {
           .flatMap(there -> there.shard().damage().unscrubbed().stream())
           .filter(log -> !rot.stateOf(log.partition()).hasLeader())
           .filter(
-              log -> workload.isLossy(broker) || lacksProof(broker, log) || lacksCopy(broker, log))
+              log ->
+                  workload.isLossy(broker)
+                      || lacksProof(broker, log)
+                      || lacksProofOfEnd(broker, log)
+                      || lacksCopy(broker, log))
           .map(DescribeDamage.Unscrubbed::partition)
           .forEach(
               partition ->
@@ -85,19 +90,39 @@ final class UnpatchableLogs {
   }
 
   /**
+   * Whether the log's last header is rotten, and a later leader may have committed other batches
+   * there without the other replicas.
+   */
+  private boolean lacksProofOfEnd(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
+    MemoryDisk disk = workload.disk(broker);
+    PartitionImage state = rot.stateOf(log.partition());
+    List<String> paths = files(disk, log.partition(), LogFiles.SEGMENT);
+    if (paths.isEmpty()
+        || state.replicas().stream()
+            .anyMatch(id -> id != workload.idOf(broker) && state.hadAllRecords(id))) {
+      return false;
+    }
+    String path = paths.get(paths.size() - 1);
+    return baseOffsetOf(path) <= log.damagedOffset().orElse(-1)
+        && batches(disk, path).stream()
+            .reduce((earlier, later) -> later)
+            .filter(last -> last.partitionLeaderEpoch() < state.leaderEpoch() - 1)
+            .filter(last -> hasRottenHeader(disk, path, last))
+            .isPresent();
+  }
+
+  private static boolean hasRottenHeader(MemoryDisk disk, String path, RecordBatch batch) {
+    return IntStream.range(0, RecordBatch.ATTRIBUTES_AT)
+        .anyMatch(at -> disk.hasRot(path, batch.start() + at));
+  }
+
+  /**
    * Whether a rotten sector of the damaged segment has a batch that no other broker has: the batch
    * is uncommitted, or the other replicas have deleted it.
    */
   private boolean lacksCopy(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
     MemoryDisk disk = workload.disk(broker);
-    Set<OffsetAndEpoch> elsewhere = new HashSet<>();
-    for (SimulatedBroker other : workload.brokers()) {
-      if (other != broker) {
-        files(workload.disk(other), log.partition(), LogFiles.SEGMENT).stream()
-            .flatMap(path -> batches(workload.disk(other), path).stream())
-            .forEach(batch -> elsewhere.add(identityOf(batch)));
-      }
-    }
+    Set<OffsetAndEpoch> elsewhere = batchesElsewhere(broker, log.partition());
     return files(disk, log.partition(), LogFiles.SEGMENT).stream()
         .filter(path -> baseOffsetOf(path) <= log.damagedOffset().orElse(-1))
         .reduce((earlier, later) -> later)
@@ -105,6 +130,28 @@ final class UnpatchableLogs {
         .flatMap(
             path -> batches(disk, path).stream().filter(it -> isInRottenSector(disk, path, it)))
         .anyMatch(batch -> !elsewhere.contains(identityOf(batch)));
+  }
+
+  /** Whether only this broker has the batch with this byte of a segment. */
+  boolean hasOnlyCopy(
+      SimulatedBroker broker, TopicIdPartition partition, String path, int position) {
+    Set<OffsetAndEpoch> elsewhere = batchesElsewhere(broker, partition);
+    return batches(workload.disk(broker), path).stream()
+        .filter(
+            batch -> batch.start() <= position && position < batch.start() + batch.sizeInBytes())
+        .anyMatch(batch -> !elsewhere.contains(identityOf(batch)));
+  }
+
+  private Set<OffsetAndEpoch> batchesElsewhere(SimulatedBroker broker, TopicIdPartition partition) {
+    Set<OffsetAndEpoch> elsewhere = new HashSet<>();
+    for (SimulatedBroker other : workload.brokers()) {
+      if (other != broker) {
+        files(workload.disk(other), partition, LogFiles.SEGMENT).stream()
+            .flatMap(path -> batches(workload.disk(other), path).stream())
+            .forEach(batch -> elsewhere.add(identityOf(batch)));
+      }
+    }
+    return elsewhere;
   }
 
   private static OffsetAndEpoch identityOf(RecordBatch batch) {

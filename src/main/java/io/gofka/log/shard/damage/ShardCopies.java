@@ -161,13 +161,10 @@ public final class ShardCopies {
       return;
     }
     var offsets = new OffsetRange(first, Math.min(end, segment.endOffset()));
-    if (request.emptiesAborted()
-        && !log.reader().abortsToLoad(start, offsets.endOffset()).isEmpty()) {
-      refuse.run();
-      return;
-    }
-    List<AbortedTransaction> aborted =
-        request.emptiesAborted() ? log.reader().aborted(start, offsets.endOffset()) : List.of();
+    Optional<List<AbortedTransaction>> aborted =
+        request.emptiesAborted()
+            ? abortedIn(log, start, offsets.endOffset())
+            : Optional.of(List.of());
     Reading reading;
     try {
       reading =
@@ -183,7 +180,8 @@ public final class ShardCopies {
         reading::run,
         damage -> {
           failures.onDamage(partition, segment, damage);
-          if (isReadable(partition) && partition.log() == log) {
+          boolean needsAborted = aborted.isEmpty() && reading.endOffset <= start;
+          if (isReadable(partition) && partition.log() == log && !needsAborted) {
             Source now = source.withDamage(!log.damage().isEmpty());
             reply.accept(
                 damage.stream()
@@ -196,6 +194,14 @@ public final class ShardCopies {
           }
         },
         refuse);
+  }
+
+  /** Empty if they couldn't be loaded, as when an index and earlier batches are damaged. */
+  private static Optional<List<AbortedTransaction>> abortedIn(
+      PartitionLog log, long start, long end) {
+    return log.reader().abortsToLoad(start, end).isEmpty()
+        ? Optional.of(log.reader().aborted(start, end))
+        : Optional.empty();
   }
 
   /**
@@ -230,7 +236,8 @@ public final class ShardCopies {
     private final SegmentCheck check;
     private final DiskFile file;
     private final OffsetRange offsets;
-    private final List<AbortedTransaction> aborted;
+    // If they are unknown, the copy ends before the first transactional record.
+    private final Optional<List<AbortedTransaction>> aborted;
     private final int maxBytes;
     private final ByteBuf batches = Unpooled.buffer();
     private long endOffset;
@@ -239,7 +246,7 @@ public final class ShardCopies {
         SegmentCheck check,
         DiskFile file,
         OffsetRange offsets,
-        List<AbortedTransaction> aborted,
+        Optional<List<AbortedTransaction>> aborted,
         int maxBytes) {
       this.check = check;
       this.file = file;
@@ -278,10 +285,13 @@ public final class ShardCopies {
       if (batch.nextOffset() <= offsets.startOffset() || batch.baseOffset() >= endOffset) {
         return;
       }
+      boolean mayBeAborted =
+          batch.isTransactional() && !batch.isControl() && batch.recordsCount() > 0;
       if (batch.nextOffset() > endOffset
+          || (mayBeAborted && aborted.isEmpty())
           || batch.sizeInBytes() > maxBytes - batches.readableBytes()) {
         endOffset = Math.max(offsets.startOffset(), batch.baseOffset());
-      } else if (aborted.stream().anyMatch(transaction -> transaction.contains(batch))) {
+      } else if (aborted.orElse(List.of()).stream().anyMatch(it -> it.contains(batch))) {
         BatchThinning.writeEmpty(batch, batches);
       } else {
         batches.writeBytes(batch.bytes(), batch.start(), batch.sizeInBytes());

@@ -6,8 +6,11 @@ import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.message.CopyBatches;
+import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.segment.AbortedTransaction;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +68,24 @@ class DamagedAbortsTest {
 
     shards.assertRepaired();
     assertAborted(first, marker);
+  }
+
+  @Test
+  void copyWithoutAbortedRecordsEndsAtTheFirstTransaction() throws IOException {
+    shards.append(2);
+    long first = shards.putInTransaction(7, "key");
+    long marker = shards.end(7, ABORT);
+    damageWithIndex(marker);
+    shards.isolate(1);
+
+    List<Copy> copies = new ArrayList<>();
+    for (long start : List.of(0L, first)) {
+      var request = new CopyBatches(shards.id, start, marker, true);
+      shards.broker(1).shard().damage().copies().copy(request, copies::add);
+      shards.cluster.settle();
+    }
+
+    assertEquals(List.of(first, first), copies.stream().map(Copy::endOffset).toList());
   }
 
   @Test

@@ -94,6 +94,10 @@ public final class ReplicatedShards {
     }
 
     private void start() throws IOException {
+      start(image, 0);
+    }
+
+    private void start(ClusterImage first, long brokerEpoch) throws IOException {
       Disk used = id % 2 == 0 ? StrictDisks.asOnWindows(access) : access;
       shard =
           new LogShard(
@@ -103,11 +107,11 @@ public final class ReplicatedShards {
               List.of(LogDirectory.open(used, (topic, partition) -> true)),
               new TreeMap<>(),
               ReplicatedShards::configOf,
-              new ReplicaSettings(0, 30_000, 5_000, followersServeReads),
+              new ReplicaSettings(brokerEpoch, 30_000, 5_000, followersServeReads),
               host,
               host.connect(1));
       shard.start(
-          image,
+          first,
           () -> {},
           failure -> {
             throw new AssertionError(failure);
@@ -147,6 +151,14 @@ public final class ReplicatedShards {
       disk.kill();
       registerAgain(id);
       start();
+    }
+
+    /** The same, but the new process has an older image until the next change. */
+    public void killAndStartWith(ClusterImage older) throws IOException {
+      host.forgetWork();
+      disk.kill();
+      registerAgain(id);
+      start(older, image.metadataOffset());
     }
 
     /** Its machine loses its power, with the streams cut before, and starts again. */

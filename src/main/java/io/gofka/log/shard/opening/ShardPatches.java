@@ -54,8 +54,12 @@ public final class ShardPatches {
     return patching.contains(partition);
   }
 
+  /** Before the registration, the image's ISR may have a replica that has diverged since. */
   public void onDamaged(ShardPartition partition, DamagedPlace place) {
-    if (isWanted(partition) && !partition.hasSingleReplica() && patching.add(partition)) {
+    if (table.isRegistered()
+        && isWanted(partition)
+        && !partition.hasSingleReplica()
+        && patching.add(partition)) {
       new Attempt(partition, place).beginWith(0);
     }
   }
@@ -65,11 +69,11 @@ public final class ShardPatches {
   }
 
   /** No batch has a higher leader epoch. Empty if the image may be older than the log. */
-  private OptionalInt lastLeadersEpoch(ShardPartition partition) {
+  private static OptionalInt lastLeadersEpoch(ShardPartition partition) {
     PartitionImage state = partition.image();
-    return table.isRegistered() && !state.awaitsRecoveredLeader()
-        ? OptionalInt.of(state.leaderEpoch() - (state.hasLeader() ? 0 : 1))
-        : OptionalInt.empty();
+    return state.awaitsRecoveredLeader()
+        ? OptionalInt.empty()
+        : OptionalInt.of(state.leaderEpoch() - (state.hasLeader() ? 0 : 1));
   }
 
   /**

@@ -17,6 +17,7 @@ import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -298,6 +299,32 @@ class DamagedSectorTest {
     shards.append(10);
     killAllWithoutALeader(3, List.of(2, 3));
     assertEquals(LogState.UNOPENED, state(1));
+  }
+
+  /** By the old image, broker 2 is in sync. Its last batch is uncommitted, and of equal size. */
+  @Test
+  void logsEndIsNotPatchedByTheIsrOfAnOutdatedImage() throws IOException {
+    start(3);
+    shards.cluster.lead("t", 2, 2, 1, 2, 3);
+    shards.cluster.advance(100);
+    shards.append(10);
+    ClusterImage old = shards.broker(1).shard().table().image();
+    shards.isolate(2);
+    shards.cluster.append(shards.id, 1, "lost");
+    shards.cluster.settle();
+    shards.cluster.lead("t", 1, 3, 1, 3);
+    shards.cluster.advance(100);
+    append(1);
+    lose(1, 10 * shards.batchBytes(0), written.length, Loss.GARBLED);
+    shards.isolate(1);
+    shards.broker(1).killAndStartWith(old);
+    shards.connect();
+    shards.cluster.advance(30_000);
+    assertArrayEquals(written, disk(1).content(SEGMENT));
+
+    shards.cluster.lead("t", 3, 4, 3);
+    shards.cluster.advance(120_000);
+    assertArrayEquals(written, shards.broker(1).bytes(shards.id));
   }
 
   @Test

@@ -68,6 +68,8 @@ final class RottingDisks {
   private final ReplicationWorkload workload;
   private final World world;
   private final List<Rotten> rotten = new ArrayList<>();
+  // In uncommitted batches that no other replica had when they rotted.
+  private final List<Rotten> inOnlyCopies = new ArrayList<>();
   private final Map<TopicIdPartition, List<Integer>> replicas = new HashMap<>();
   private final boolean isCompacted;
   private int strikes;
@@ -275,6 +277,9 @@ final class RottingDisks {
         "rots in %d bytes from byte %d of %s, unreadable: %s",
         next.length, next.position, next.path, isUnreadable);
     rotten.add(next);
+    if (next.isInSegment() && !next.isCommitted && isInOnlyCopy(next)) {
+      inOnlyCopies.add(next);
+    }
     replicas.putIfAbsent(next.partition, stateOf(next.partition).replicas());
     strikes++;
   }
@@ -314,12 +319,16 @@ final class RottingDisks {
 
   /** Rot vanishes if an election has committed its batch, which no other replica ever had. */
   private void spareElectedOnlyCopies() {
-    var logs = new UnpatchableLogs(workload, this);
     remaining().stream()
-        .filter(each -> each.isInSegment() && !each.isCommitted)
+        .filter(inOnlyCopies::contains)
         .filter(each -> stateOf(each.partition).isr().equals(List.of(workload.idOf(each.broker))))
-        .filter(each -> logs.hasOnlyCopy(each.broker, each.partition, each.path, each.position))
+        .filter(this::isInOnlyCopy)
         .forEach(this::remove);
+  }
+
+  private boolean isInOnlyCopy(Rotten place) {
+    return new UnpatchableLogs(workload, this)
+        .hasOnlyCopy(place.broker, place.partition, place.path, place.position);
   }
 
   private void remove(Rotten place) {

@@ -4,24 +4,22 @@ import static io.gofka.simulation.RottingDisks.SECTOR_BYTES;
 import static io.gofka.simulation.RottingDisks.baseOffsetOf;
 import static io.gofka.simulation.RottingDisks.files;
 
-import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An election waits for a log that is too damaged to open, because that log may be the longest. If
@@ -90,79 +88,112 @@ final class UnpatchableLogs {
   }
 
   /**
-   * Whether the log's last header is rotten, and a later leader may have committed other batches
-   * there without the other replicas.
+   * Whether the log's last headers are rotten, and a copy may be from another history: the damage
+   * begins with a new leader epoch, or a later leader may have committed other batches there.
    */
   private boolean lacksProofOfEnd(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
     MemoryDisk disk = workload.disk(broker);
-    PartitionImage state = rot.stateOf(log.partition());
     List<String> paths = files(disk, log.partition(), LogFiles.SEGMENT);
-    if (paths.isEmpty()
-        || state.replicas().stream()
-            .anyMatch(id -> id != workload.idOf(broker) && state.hadAllRecords(id))) {
+    long offset = log.damagedOffset().orElse(-1);
+    List<RecordBatch> unproven = new ArrayList<>();
+    int provenEpoch = 0;
+    for (String path : paths) {
+      for (RecordBatch batch : batches(disk, path)) {
+        if (batch.baseOffset() >= offset && hasRottenHeader(disk, path, batch)) {
+          unproven.add(batch);
+        } else {
+          unproven.clear();
+          provenEpoch = batch.partitionLeaderEpoch();
+        }
+      }
+    }
+    if (unproven.isEmpty() || offset < baseOffsetOf(paths.get(paths.size() - 1))) {
       return false;
     }
-    String path = paths.get(paths.size() - 1);
-    return baseOffsetOf(path) <= log.damagedOffset().orElse(-1)
-        && batches(disk, path).stream()
-            .reduce((earlier, later) -> later)
-            .filter(last -> last.partitionLeaderEpoch() < state.leaderEpoch() - 1)
-            .filter(last -> hasRottenHeader(disk, path, last))
-            .isPresent();
+    RecordBatch first = unproven.get(0);
+    if (offset > 0 && first.baseOffset() == offset && first.partitionLeaderEpoch() > provenEpoch) {
+      return true;
+    }
+    List<RecordBatch> trusted = trustedBatches(log.partition());
+    return provenEpoch < rot.stateOf(log.partition()).leaderEpoch() - 1
+        && unproven.stream().anyMatch(batch -> copiesOf(batch, trusted).findAny().isEmpty());
+  }
+
+  /** The intact batches of the replicas that had all committed records. */
+  private List<RecordBatch> trustedBatches(TopicIdPartition partition) {
+    List<RecordBatch> trusted = new ArrayList<>();
+    for (SimulatedBroker broker : workload.brokers()) {
+      if (rot.stateOf(partition).hadAllRecords(workload.idOf(broker))) {
+        MemoryDisk disk = workload.disk(broker);
+        for (String path : files(disk, partition, LogFiles.SEGMENT)) {
+          batches(disk, path).stream()
+              .filter(batch -> !isLost(disk, path, batch))
+              .forEach(trusted::add);
+        }
+      }
+    }
+    return trusted;
   }
 
   private static boolean hasRottenHeader(MemoryDisk disk, String path, RecordBatch batch) {
-    return IntStream.range(0, RecordBatch.ATTRIBUTES_AT)
-        .anyMatch(at -> disk.hasRot(path, batch.start() + at));
+    return isLost(disk, path, batch.start(), batch.start() + RecordBatch.ATTRIBUTES_AT);
   }
 
   /**
-   * Whether a rotten sector of the damaged segment has a batch that no other broker has: the batch
-   * is uncommitted, or the other replicas have deleted it.
+   * Whether the damaged segment has lost a batch that no other broker has: the batch is
+   * uncommitted, or the other replicas have deleted or compacted it.
    */
   private boolean lacksCopy(SimulatedBroker broker, DescribeDamage.Unscrubbed log) {
     MemoryDisk disk = workload.disk(broker);
-    Set<OffsetAndEpoch> elsewhere = batchesElsewhere(broker, log.partition());
+    List<RecordBatch> elsewhere = batchesElsewhere(broker, log.partition());
     return files(disk, log.partition(), LogFiles.SEGMENT).stream()
         .filter(path -> baseOffsetOf(path) <= log.damagedOffset().orElse(-1))
         .reduce((earlier, later) -> later)
         .stream()
-        .flatMap(
-            path -> batches(disk, path).stream().filter(it -> isInRottenSector(disk, path, it)))
-        .anyMatch(batch -> !elsewhere.contains(identityOf(batch)));
+        .flatMap(path -> batches(disk, path).stream().filter(it -> isLost(disk, path, it)))
+        .filter(batch -> batch.nextOffset() > log.damagedOffset().orElse(-1))
+        .anyMatch(batch -> copiesOf(batch, elsewhere).noneMatch(copy -> copy.crc() == batch.crc()));
   }
 
   /** Whether only this broker has the batch with this byte of a segment. */
   boolean hasOnlyCopy(
       SimulatedBroker broker, TopicIdPartition partition, String path, int position) {
-    Set<OffsetAndEpoch> elsewhere = batchesElsewhere(broker, partition);
+    List<RecordBatch> elsewhere = batchesElsewhere(broker, partition);
     return batches(workload.disk(broker), path).stream()
         .filter(
             batch -> batch.start() <= position && position < batch.start() + batch.sizeInBytes())
-        .anyMatch(batch -> !elsewhere.contains(identityOf(batch)));
+        .anyMatch(batch -> copiesOf(batch, elsewhere).findAny().isEmpty());
   }
 
-  private Set<OffsetAndEpoch> batchesElsewhere(SimulatedBroker broker, TopicIdPartition partition) {
-    Set<OffsetAndEpoch> elsewhere = new HashSet<>();
+  private List<RecordBatch> batchesElsewhere(SimulatedBroker broker, TopicIdPartition partition) {
+    List<RecordBatch> elsewhere = new ArrayList<>();
     for (SimulatedBroker other : workload.brokers()) {
       if (other != broker) {
         files(workload.disk(other), partition, LogFiles.SEGMENT).stream()
             .flatMap(path -> batches(workload.disk(other), path).stream())
-            .forEach(batch -> elsewhere.add(identityOf(batch)));
+            .forEach(elsewhere::add);
       }
     }
     return elsewhere;
   }
 
-  private static OffsetAndEpoch identityOf(RecordBatch batch) {
-    return new OffsetAndEpoch(batch.baseOffset(), batch.partitionLeaderEpoch());
+  private static Stream<RecordBatch> copiesOf(RecordBatch batch, List<RecordBatch> others) {
+    return others.stream()
+        .filter(other -> other.baseOffset() == batch.baseOffset())
+        .filter(other -> other.partitionLeaderEpoch() == batch.partitionLeaderEpoch());
   }
 
-  private static boolean isInRottenSector(MemoryDisk disk, String path, RecordBatch batch) {
-    int firstSector = batch.start() / SECTOR_BYTES;
-    int lastSector = (batch.start() + batch.sizeInBytes() - 1) / SECTOR_BYTES;
-    return IntStream.range(firstSector * SECTOR_BYTES, (lastSector + 1) * SECTOR_BYTES)
-        .anyMatch(position -> disk.hasRot(path, position));
+  private static boolean isLost(MemoryDisk disk, String path, RecordBatch batch) {
+    return isLost(disk, path, batch.start(), batch.start() + batch.sizeInBytes());
+  }
+
+  /** An unreadable byte costs its whole sector. */
+  private static boolean isLost(MemoryDisk disk, String path, int from, int to) {
+    int firstSector = from / SECTOR_BYTES;
+    int lastSector = (to - 1) / SECTOR_BYTES;
+    return IntStream.range(from, to).anyMatch(position -> disk.hasRot(path, position))
+        || IntStream.range(firstSector * SECTOR_BYTES, (lastSector + 1) * SECTOR_BYTES)
+            .anyMatch(position -> disk.isUnreadable(path, position));
   }
 
   private static List<Integer> epochs(MemoryDisk disk, String path) {

@@ -138,6 +138,10 @@ public final class MemoryDisk implements Disk {
     names.get(name).rot.makeUnreadable(position);
   }
 
+  public boolean isUnreadable(String name, int position) {
+    return names.get(name).rot.isUnreadableAt(position);
+  }
+
   public boolean hasRot(String name) {
     return names.containsKey(name) && names.get(name).rot.exists();
   }

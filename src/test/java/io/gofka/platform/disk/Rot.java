@@ -23,6 +23,10 @@ final class Rot {
     return !flips.isEmpty();
   }
 
+  boolean isUnreadableAt(int position) {
+    return isAt(position) && flips.get(position) == UNREADABLE;
+  }
+
   boolean isAt(int position) {
     return flips.containsKey(position);
   }

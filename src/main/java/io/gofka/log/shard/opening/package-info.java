@@ -20,6 +20,9 @@
  *   <li>A replica stays offline while no replica leads and no copy fits, as when the other replicas
  *       have compacted these batches. No copy fits either if the damage hides the last header of a
  *       leader epoch, and no open replica has both that batch and the next intact.
+ *   <li>If the damage hides a log's last headers, no copy fits that begins with a new leader epoch.
+ *       A copy from a replica that may lack committed records fits only within the last leader's
+ *       epoch. An operator can elect a leader without the damaged log.
  *   <li>A partition's only replica gets one damaged range, from the first damage to the last. If no
  *       intact batch shows where that range ends, the log ends before it, and the rest is set
  *       aside.

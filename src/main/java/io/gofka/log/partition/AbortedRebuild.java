@@ -65,7 +65,7 @@ public final class AbortedRebuild {
   }
 
   /** Only open transactions matter here, and they are kept whatever the limit is. */
-  private static ProducerState noProducers() {
+  static ProducerState noProducers() {
     return new ProducerState(new ProducerMemory(0));
   }
 

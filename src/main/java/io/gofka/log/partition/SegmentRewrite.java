@@ -280,6 +280,8 @@ public final class SegmentRewrite {
         && copy.startOffset() > offset
         && batches.get().stream().noneMatch(batch -> batch.baseOffset() == offset)) {
       beginOutput(); // Deleted records are missing. Earlier records go too, so no hole remains.
+      producers = producers.map(ofDeletedRecords -> AbortedRebuild.noProducers());
+      foundAborted.clear();
     }
     for (RecordBatch batch : batches.get()) {
       add(batch);

@@ -104,6 +104,21 @@ class DamagedAbortsTest {
   }
 
   @Test
+  void deletedTransactionDoesNotKeepLaterOffsetsFromBeingGivenUp() throws IOException {
+    shards.putInTransaction(7, "key");
+    long marker = shards.end(7, ABORT);
+    shards.append(4);
+    shards.cluster.deleteBefore(shards.id, marker + 1);
+    damageWithIndex(marker);
+    shards.flip(1, marker + 3, IN_RECORDS);
+    shards.flip(2, marker + 3, IN_RECORDS);
+
+    giveUp();
+
+    assertEquals(List.of(), shards.damage(1));
+  }
+
+  @Test
   void lostAbortMarkerDoesNotBecomeACommit() throws IOException {
     shards.putInTransaction(7, "aborted");
     long marker = shards.end(7, ABORT);

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +97,15 @@ final class DataAdmin {
   /** Moves a partition to all brokers. */
   void spread(TopicPartition partition) {
     move(partition, Optional.of(List.copyOf(workload.knownIds())));
+  }
+
+  /** Makes a replica the preferred replica, and elects it when the new order is in force. */
+  void makeLeader(TopicPartition partition, List<Integer> replicas, int brokerId) {
+    List<Integer> reordered = new ArrayList<>(replicas);
+    Collections.rotate(reordered, -replicas.indexOf(brokerId));
+    move(partition, Optional.of(reordered));
+    world.after(
+        World.SECONDS, () -> command(Commands.ELECT_LEADERS, Requests.elect(PREFERRED, partition)));
   }
 
   private List<Integer> someReplicas() {

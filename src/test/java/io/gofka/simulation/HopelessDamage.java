@@ -2,6 +2,7 @@ package io.gofka.simulation;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.shard.SimulatedShard;
@@ -9,6 +10,7 @@ import io.gofka.log.shard.SimulatedShard.ColdBatch;
 import io.gofka.metadata.image.PartitionImage;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Damages all replicas of a compacted partition at once, and is the operator who gives up what the
@@ -84,14 +86,31 @@ final class HopelessDamage {
         .toList();
   }
 
-  /** Asks the leader what is lost, and confirms that. */
+  /**
+   * Asks the leader what is lost, and confirms that, unless the leader has asked for a successor.
+   */
   void giveUp() {
+    Optional<Integer> successor =
+        state().isr().stream().filter(id -> id != state().leader()).findFirst();
+    if (successor.isPresent() && asksForAnotherLeader()) {
+      new DataAdmin(workload.dataClients(), Set.of())
+          .makeLeader(
+              new TopicPartition(partition().topic(), 0), state().replicas(), successor.get());
+      return;
+    }
     shardOf(state().leader())
         .filter(leader -> leader.leadsInEpoch(partition()) >= 0)
         .ifPresent(
             leader ->
                 leader.giveUp(
                     new GiveUpRecords(partition(), List.of()), lost -> confirm(leader, lost)));
+  }
+
+  private boolean asksForAnotherLeader() {
+    return shardOf(state().leader()).stream()
+        .flatMap(leader -> leader.damage().damage().stream())
+        .flatMap(damage -> damage.problem().stream())
+        .anyMatch(problem -> problem.contains("Make another replica the leader"));
   }
 
   private void confirm(SimulatedShard leader, Lost lost) {

@@ -28,6 +28,7 @@ class DamageSimulationTest {
   }
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(Seeds.kept("damage-seeds.txt"), DamageSimulation::run);
     SeedResult.checkAll(Seeds.kept("compacted-damage-seeds.txt"), DamageSimulation::runCompacted);

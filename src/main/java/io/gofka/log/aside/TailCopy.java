@@ -3,9 +3,11 @@ package io.gofka.log.aside;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogCut;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.segment.DamagedFile;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.UnreadableException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
@@ -113,9 +115,7 @@ public final class TailCopy {
         DiskFile to = disk.open(part.target())) {
       while (copiedBytes < end) {
         int length = Math.min(WRITE_BYTES, end - copiedBytes);
-        ByteBuf bytes =
-            LogSlice.read(
-                from, part.position() + copiedBytes, length, PooledByteBufAllocator.DEFAULT);
+        ByteBuf bytes = read(from, part.position() + copiedBytes, length);
         try {
           to.write(bytes, 0, length, copiedBytes);
         } finally {
@@ -128,6 +128,21 @@ public final class TailCopy {
     if (copiedBytes == part.length()) {
       parts.remove();
       copiedBytes = 0;
+    }
+  }
+
+  /**
+   * Bad sectors among uncommitted records become zeros. A failure would set the whole log aside,
+   * which may have the last good copy of committed records.
+   */
+  private ByteBuf read(DiskFile file, int position, int length) throws IOException {
+    try {
+      return LogSlice.read(file, position, length, PooledByteBufAllocator.DEFAULT);
+    } catch (UnreadableException badSector) {
+      if (note.reason() != SetAsideReason.DIVERGED) {
+        throw badSector;
+      }
+      return new DamagedFile(file).read(position, length);
     }
   }
 }

@@ -119,13 +119,14 @@ class OpeningOverDamageTest {
     assertHealed("EXPIRING DIVERGED 18-20");
   }
 
+  /** Another replica's repair may need the committed records of this log. */
   @Test
-  void wholeLogIsSetAsideIfItsDivergedEndIsUnreadable() throws IOException {
+  void onlyTheDivergedEndIsSetAsideAlthoughItIsUnreadable() throws IOException {
     start(3, 14);
     diverge(8);
     damage(21, UNREADABLE);
     followBroker2();
-    assertHealed("EXPIRING DAMAGED 0-21");
+    assertHealed("EXPIRING DIVERGED 14-22");
   }
 
   @Test

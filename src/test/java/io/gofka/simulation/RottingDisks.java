@@ -317,18 +317,38 @@ final class RottingDisks {
         });
   }
 
-  /** Rot vanishes if an election has committed its batch, which no other replica ever had. */
+  /** Rot vanishes if it costs an elected leader an uncommitted batch that no other replica has. */
   private void spareElectedOnlyCopies() {
     remaining().stream()
-        .filter(inOnlyCopies::contains)
+        .filter(Rotten::isInSegment)
         .filter(each -> stateOf(each.partition).isr().equals(List.of(workload.idOf(each.broker))))
-        .filter(this::isInOnlyCopy)
+        .filter(each -> (inOnlyCopies.contains(each) && isInOnlyCopy(each)) || hidesOnlyCopy(each))
         .forEach(this::remove);
   }
 
   private boolean isInOnlyCopy(Rotten place) {
+    return onlyCopiesBeside(place)
+        .anyMatch(
+            it -> it.start() <= place.position && place.position < it.start() + it.sizeInBytes());
+  }
+
+  /** A bad sector or header in a committed batch also costs the batches after it. */
+  private boolean hidesOnlyCopy(Rotten place) {
+    long committedEnd =
+        workload.records(place.partition.topic(), place.partition.partition()).end();
+    return onlyCopiesBeside(place)
+        .map(RecordBatch::baseOffset)
+        .filter(offset -> offset >= committedEnd)
+        .anyMatch(
+            offset ->
+                damage().stream()
+                    .filter(each -> each.partition().equals(place.partition))
+                    .anyMatch(each -> each.startOffset() <= offset && offset < each.endOffset()));
+  }
+
+  private Stream<RecordBatch> onlyCopiesBeside(Rotten place) {
     return new UnpatchableLogs(workload, this)
-        .hasOnlyCopy(place.broker, place.partition, place.path, place.position);
+        .onlyCopies(place.broker, place.partition, place.path);
   }
 
   private void remove(Rotten place) {

@@ -155,14 +155,11 @@ final class UnpatchableLogs {
         .anyMatch(batch -> copiesOf(batch, elsewhere).noneMatch(copy -> copy.crc() == batch.crc()));
   }
 
-  /** Whether only this broker has the batch with this byte of a segment. */
-  boolean hasOnlyCopy(
-      SimulatedBroker broker, TopicIdPartition partition, String path, int position) {
+  /** The batches of a segment that no other broker has. */
+  Stream<RecordBatch> onlyCopies(SimulatedBroker broker, TopicIdPartition partition, String path) {
     List<RecordBatch> elsewhere = batchesElsewhere(broker, partition);
     return batches(workload.disk(broker), path).stream()
-        .filter(
-            batch -> batch.start() <= position && position < batch.start() + batch.sizeInBytes())
-        .anyMatch(batch -> copiesOf(batch, elsewhere).findAny().isEmpty());
+        .filter(batch -> copiesOf(batch, elsewhere).findAny().isEmpty());
   }
 
   private List<RecordBatch> batchesElsewhere(SimulatedBroker broker, TopicIdPartition partition) {

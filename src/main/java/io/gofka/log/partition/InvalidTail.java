@@ -12,6 +12,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -42,7 +43,23 @@ final class InvalidTail {
       return true;
     }
     var header = new RecordBatch(read(from, RecordBatch.HEADER_BYTES), 0);
-    return mayBeHeader(header) && header.sizeInBytes() > end - from && !reachesCrc(header.crc());
+    return mayBeHeader(header)
+        && header.sizeInBytes() > end - from
+        && !reachesCrc(header.crc())
+        && !isContinued(header);
+  }
+
+  /**
+   * Whether the next batch follows, so that the length and another byte are damaged. Either of two
+   * fields gives the next offset; a batch with any other offset may be the value of a record.
+   */
+  private boolean isContinued(RecordBatch header) throws IOException {
+    long counted = header.baseOffset() + header.recordsCount();
+    Predicate<RecordBatch> isNext =
+        batch ->
+            (batch.baseOffset() == header.nextOffset() || batch.baseOffset() == counted)
+                && batch.partitionLeaderEpoch() >= header.partitionLeaderEpoch();
+    return new DamagedFile(file).find((int) from, isNext) < end;
   }
 
   /** Then the batch is complete, and only a field before its CRC is damaged. */

@@ -37,6 +37,9 @@
  * elections don't count its log as whole. A partition's only replica sets the intact batches behind
  * the damage aside.
  *
+ * <p>An unsynced batch can't be told from an unfinished write if its length is too large, another
+ * of its bytes is damaged too, and the next batch is missing or damaged.
+ *
  * <h2>Leader epochs</h2>
  *
  * <p>No CRC protects a batch's leader epoch. A start corrects a last epoch that hasn't begun. An

@@ -327,6 +327,27 @@ class DamagedSectorTest {
     assertArrayEquals(written, shards.broker(1).bytes(shards.id));
   }
 
+  /** The batch seems to reach beyond the file's end, and its CRC doesn't show the true length. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, " + RecordBatch.HEADER_BYTES,
+    "true, " + RecordBatch.HEADER_BYTES,
+    "false, " + RecordBatch.LAST_OFFSET_DELTA_AT,
+    "false, " + RecordBatch.RECORDS_COUNT_AT
+  })
+  void batchWithAFalseLengthAndAnotherFalseByteIsNoUnfinishedWrite(
+      boolean isSynced, int byteOfBatch) throws IOException {
+    start(3);
+    append(RECORDS);
+    if (isSynced) {
+      sync(1);
+    }
+    shards.flipBit(1, 10, RecordBatch.LENGTH_AT + 1, 0);
+    shards.flipBit(1, 10, byteOfBatch, 0);
+    killAllWithoutALeader();
+    assertWhole(1);
+  }
+
   @Test
   void patchedReplicaKnowsTheTransactionsThatEndedInTheLostSector() throws IOException {
     start(3);

@@ -343,6 +343,10 @@ final class RottingDisks {
             offset ->
                 damage().stream()
                     .filter(each -> each.partition().equals(place.partition))
+                    .filter(
+                        each ->
+                            each.startOffset() < place.endOffset
+                                && place.startOffset < each.endOffset())
                     .anyMatch(each -> each.startOffset() <= offset && offset < each.endOffset()));
   }
 

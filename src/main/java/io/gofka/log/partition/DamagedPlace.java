@@ -18,7 +18,7 @@ public record DamagedPlace(
 
   /** What is known of the damage. */
   public enum Kind {
-    /** A power failure can explain it. */
+    /** A power failure or an unfinished write can explain it. */
     MAY_BE_TORN,
     /** The disk has changed batches that were completely written. */
     CHANGED,

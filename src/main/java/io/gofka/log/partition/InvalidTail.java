@@ -12,7 +12,6 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -39,27 +38,19 @@ final class InvalidTail {
   }
 
   boolean isUnfinishedWrite() throws IOException {
+    return mayBeUnfinishedWrite() && !hasIntactBatch();
+  }
+
+  /**
+   * An intact batch among these bytes decides nothing: it may be the value of a record, or follow a
+   * batch whose length and records are both damaged.
+   */
+  boolean mayBeUnfinishedWrite() throws IOException {
     if (end - from < RecordBatch.HEADER_BYTES) {
       return true;
     }
     var header = new RecordBatch(read(from, RecordBatch.HEADER_BYTES), 0);
-    return mayBeHeader(header)
-        && header.sizeInBytes() > end - from
-        && !reachesCrc(header.crc())
-        && !isContinued(header);
-  }
-
-  /**
-   * Whether the next batch follows, so that the length and another byte are damaged. Either of two
-   * fields gives the next offset; a batch with any other offset may be the value of a record.
-   */
-  private boolean isContinued(RecordBatch header) throws IOException {
-    long counted = header.baseOffset() + header.recordsCount();
-    Predicate<RecordBatch> isNext =
-        batch ->
-            (batch.baseOffset() == header.nextOffset() || batch.baseOffset() == counted)
-                && batch.partitionLeaderEpoch() >= header.partitionLeaderEpoch();
-    return new DamagedFile(file).find((int) from, isNext) < end;
+    return mayBeHeader(header) && header.sizeInBytes() > end - from && !reachesCrc(header.crc());
   }
 
   /** Then the batch is complete, and only a field before its CRC is damaged. */

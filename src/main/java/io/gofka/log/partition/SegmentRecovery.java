@@ -496,15 +496,15 @@ final class SegmentRecovery {
       return Optional.empty();
     }
     // Asked in any case: a later attempt must get the answer of the start.
-    boolean mayBeTorn =
-        past.get().mayHaveLostPower()
-            && segment.endOffset() >= syncedOffset
-            && !damagedIndexes.contains(segment.baseOffset());
+    boolean mayHaveLostPower = past.get().mayHaveLostPower();
+    boolean mayBeUnsynced =
+        segment.endOffset() >= syncedOffset && !damagedIndexes.contains(segment.baseOffset());
     if (found.isUnreadable) {
       return Optional.of(Kind.UNREADABLE);
     }
     try (DiskFile file = disk.open(segment.path())) {
       var tail = new InvalidTail(file, segment, found.fileSize);
+      boolean mayBeTorn = mayBeUnsynced && (mayHaveLostPower || tail.mayBeUnfinishedWrite());
       if (tail.isUnfinishedWrite() || (mayBeTorn && !(isOnlyReplica && tail.hasIntactBatch()))) {
         return Optional.empty();
       }
@@ -549,7 +549,7 @@ final class SegmentRecovery {
     DiskFile file = disk.open(segment.path());
     try {
       verifyBefore(file, found);
-      prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn);
+      prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn, next);
       file.truncate(segment.sizeBytes());
       segment.writtenMs().ifPresent(writtenMs -> disk.noteWritten(segment.path(), writtenMs));
       file.sync();
@@ -558,8 +558,15 @@ final class SegmentRecovery {
     }
   }
 
-  private void prepareCut(InvalidTail tail, Segment segment, long bytes) throws IOException {
-    hasCutDamage = !tail.isUnfinishedWrite();
+  private void prepareCut(InvalidTail tail, Segment segment, long bytes, Optional<Long> next)
+      throws IOException {
+    // A killed process leaves an unfinished write only at the end of the log.
+    boolean isContinued =
+        next.isPresent()
+            && past.isPresent()
+            && !past.get().mayHaveLostPower()
+            && disk.size(LogFiles.segment(folder, next.get())) > 0;
+    hasCutDamage = isContinued || !tail.isUnfinishedWrite();
     if (hasCutDamage) {
       noteCut(disk, folder);
     }

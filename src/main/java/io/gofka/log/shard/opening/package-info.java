@@ -37,8 +37,8 @@
  * elections don't count its log as whole. A partition's only replica sets the intact batches behind
  * the damage aside.
  *
- * <p>An unsynced batch can't be told from an unfinished write if its length is too large, another
- * of its bytes is damaged too, and the next batch is missing or damaged.
+ * <p>The same holds after a kill for an unsynced batch whose length is too large, and whose CRC is
+ * wrong too. If no intact batch follows, nothing tells that batch from an unfinished write.
  *
  * <h2>Leader epochs</h2>
  *

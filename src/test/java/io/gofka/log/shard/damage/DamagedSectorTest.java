@@ -24,6 +24,7 @@ import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -328,24 +329,64 @@ class DamagedSectorTest {
   }
 
   /** The batch seems to reach beyond the file's end, and its CRC doesn't show the true length. */
-  @ParameterizedTest
-  @CsvSource({
-    "false, " + RecordBatch.HEADER_BYTES,
-    "true, " + RecordBatch.HEADER_BYTES,
-    "false, " + RecordBatch.LAST_OFFSET_DELTA_AT,
-    "false, " + RecordBatch.RECORDS_COUNT_AT
-  })
-  void batchWithAFalseLengthAndAnotherFalseByteIsNoUnfinishedWrite(
-      boolean isSynced, int byteOfBatch) throws IOException {
+  private void disguiseAsUnfinishedWrite(long offset) {
+    shards.flipBit(1, offset, RecordBatch.LENGTH_AT + 1, 0);
+    shards.flipBit(1, offset, RecordBatch.HEADER_BYTES, 0);
+  }
+
+  @Test
+  void syncedBatchThatLooksUnfinishedIsPatched() throws IOException {
     start(3);
     append(RECORDS);
-    if (isSynced) {
-      sync(1);
-    }
-    shards.flipBit(1, 10, RecordBatch.LENGTH_AT + 1, 0);
-    shards.flipBit(1, 10, byteOfBatch, 0);
+    sync(1);
+    disguiseAsUnfinishedWrite(10);
     killAllWithoutALeader();
     assertWhole(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void logIsNotWholeIfBatchesFollowWhatLooksUnfinished(boolean areInNextSegment)
+      throws IOException {
+    start(3);
+    append(RECORDS);
+    disguiseAsUnfinishedWrite(10);
+    if (areInNextSegment) {
+      int end = 11 * shards.batchBytes(0);
+      disk(1).write(LogFiles.segment("t-0", 11), Arrays.copyOfRange(written, end, written.length));
+      truncate(end);
+    }
+    killAll();
+    assertEquals(10, shards.log(1).logEndOffset());
+    assertTrue(shards.log(1).durability().hasCutDamage());
+    assertEquals(1, disk(1).files(LogFiles.DAMAGED).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void batchesInTheValueOfAnUnfinishedWriteDoNotContinueTheLog(int replicas) throws IOException {
+    start(replicas);
+    shards.append(2);
+    ByteBuf value = Unpooled.buffer();
+    for (int offset = 3; offset <= 4; offset++) {
+      ByteBuf inner = Batches.plain(ManualShardHost.NOW, "false");
+      new RecordBatch(inner, inner.readerIndex()).assign(offset, 1);
+      value.writeBytes(inner);
+      inner.release();
+    }
+    var outer = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
+    outer.add(ManualShardHost.NOW, Optional.empty(), Optional.of(value));
+    shards.append(outer.build(), Origin.COORDINATOR);
+    truncate(disk(1).content(SEGMENT).length - 5);
+    killAll();
+    assertEquals(LogState.SERVING, state(1));
+    assertEquals(2, shards.log(1).logEndOffset());
+  }
+
+  private void truncate(int sizeBytes) throws IOException {
+    try (var file = disk(1).open(SEGMENT)) {
+      file.truncate(sizeBytes);
+    }
   }
 
   @Test

@@ -366,6 +366,24 @@ class DamagedSectorTest {
   @ValueSource(ints = {1, 3})
   void batchesInTheValueOfAnUnfinishedWriteDoNotContinueTheLog(int replicas) throws IOException {
     start(replicas);
+    appendUnfinishedWriteWithBatchesInItsValue(5);
+    killAll();
+    assertEquals(LogState.SERVING, state(1));
+    assertEquals(2, shards.log(1).logEndOffset());
+  }
+
+  @Test
+  void batchesInTheValueOfAnUnfinishedWriteAreNotServedIfTheIndexIsDamaged() throws IOException {
+    start(1);
+    appendUnfinishedWriteWithBatchesInItsValue(1);
+    byte[] before = disk(1).content(SEGMENT).clone();
+    disk(1).write(LogFiles.index("t-0", 0), new byte[1]);
+    killAll();
+    assertFalse(state(1).isReadable());
+    assertArrayEquals(before, disk(1).content(SEGMENT));
+  }
+
+  private void appendUnfinishedWriteWithBatchesInItsValue(int missingBytes) throws IOException {
     shards.append(2);
     ByteBuf value = Unpooled.buffer();
     for (int offset = 3; offset <= 4; offset++) {
@@ -377,10 +395,7 @@ class DamagedSectorTest {
     var outer = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
     outer.add(ManualShardHost.NOW, Optional.empty(), Optional.of(value));
     shards.append(outer.build(), Origin.COORDINATOR);
-    truncate(disk(1).content(SEGMENT).length - 5);
-    killAll();
-    assertEquals(LogState.SERVING, state(1));
-    assertEquals(2, shards.log(1).logEndOffset());
+    truncate(disk(1).content(SEGMENT).length - missingBytes);
   }
 
   private void truncate(int sizeBytes) throws IOException {

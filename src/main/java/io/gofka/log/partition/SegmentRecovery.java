@@ -497,8 +497,8 @@ final class SegmentRecovery {
     }
     // Asked in any case: a later attempt must get the answer of the start.
     boolean mayHaveLostPower = past.get().mayHaveLostPower();
-    boolean mayBeUnsynced =
-        segment.endOffset() >= syncedOffset && !damagedIndexes.contains(segment.baseOffset());
+    boolean reachesSyncedOffset = segment.endOffset() >= syncedOffset;
+    boolean mayBeUnsynced = reachesSyncedOffset && !damagedIndexes.contains(segment.baseOffset());
     if (found.isUnreadable) {
       return Optional.of(Kind.UNREADABLE);
     }
@@ -506,6 +506,10 @@ final class SegmentRecovery {
       var tail = new InvalidTail(file, segment, found.fileSize);
       boolean mayBeTorn = mayBeUnsynced && (mayHaveLostPower || tail.mayBeUnfinishedWrite());
       if (tail.isUnfinishedWrite() || (mayBeTorn && !(isOnlyReplica && tail.hasIntactBatch()))) {
+        return Optional.empty();
+      }
+      if (isOnlyReplica && !mayBeTorn && reachesSyncedOffset && tail.mayBeUnfinishedWrite()) {
+        // Only the damaged index could tell whether the later batches are a record's value.
         return Optional.empty();
       }
       if (isOnlyReplica) {

@@ -68,8 +68,11 @@ final class InvalidTail {
     return false;
   }
 
-  /** Whether a batch seems to be complete, even if it is damaged. Not for an unfinished write. */
+  /** Whether a batch seems to be complete, even if it is damaged. */
   boolean hasCompleteBatch() throws IOException {
+    if (end - from < RecordBatch.HEADER_BYTES) {
+      return false;
+    }
     for (long at = from; at < end; at += CHUNK_BYTES) {
       ByteBuf chunk = read(at, CHUNK_BYTES + RecordBatch.HEADER_BYTES);
       for (int i = 0; i + RecordBatch.HEADER_BYTES <= chunk.writerIndex(); i++) {

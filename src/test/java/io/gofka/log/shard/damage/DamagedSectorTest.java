@@ -362,6 +362,18 @@ class DamagedSectorTest {
     assertEquals(1, disk(1).files(LogFiles.DAMAGED).size());
   }
 
+  @Test
+  void logOpensIfLessThanAHeaderEndsASegmentBeforeTheLast() throws IOException {
+    start(3);
+    append(RECORDS);
+    int end = 11 * shards.batchBytes(0);
+    disk(1).write(LogFiles.segment("t-0", 11), Arrays.copyOfRange(written, end, written.length));
+    truncate(10 * shards.batchBytes(0) + 5);
+    killAll();
+    assertEquals(10, shards.log(1).logEndOffset());
+    assertTrue(shards.log(1).durability().hasCutDamage());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void batchesInTheValueOfAnUnfinishedWriteDoNotContinueTheLog(int replicas) throws IOException {

@@ -36,8 +36,8 @@ if [ $# -gt 0 ] && ! unshare --net --mount ip link set lo up; then
   exit 2
 fi
 
-if [ ! -f target/gofka.jar ] || [ ! -f target/test-classes/logback-test.xml ]; then
-  ./mvnw -q -B -DskipTests package
+if ! compgen -G 'target/gofka-client-*.jar' > /dev/null || [ ! -f target/test-classes/logback-test.xml ]; then
+  ./mvnw -q -B -DskipTests -Dartifacts.phase=package package
 fi
 if [ ! target/test-class-path.txt -nt pom.xml ]; then
   ./mvnw -q -B dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test-class-path.txt

@@ -142,7 +142,7 @@ final class LibraryRound {
               .toList();
       if (jars.size() != 1) {
         throw new IllegalStateException(
-            "exactly one gofka-client-VERSION.jar must be beside %s, but there are %s; run ./mvnw -DskipTests clean package"
+            "exactly one gofka-client-VERSION.jar must be beside %s, but there are %s; run ./mvnw -DskipTests clean install"
                 .formatted(nodeJar, jars));
       }
       String classPath = jars.get(0) + File.pathSeparator + Java.testClassPath();

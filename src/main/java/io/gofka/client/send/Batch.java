@@ -24,6 +24,8 @@ final class Batch {
   private long sentMs;
   private boolean inFlight;
   private boolean maybeStored;
+  private boolean undecidable;
+  private boolean leavesGap;
   private boolean stored;
   private boolean outOfSequence;
   private boolean abandoned;
@@ -102,6 +104,7 @@ final class Batch {
   /** It gets new numbers before it is sent again. */
   void forgetNumbers() {
     baseSequence = RecordBatch.NO_SEQUENCE;
+    leavesGap = false;
   }
 
   boolean isNumbered() {
@@ -155,6 +158,26 @@ final class Batch {
     return maybeStored;
   }
 
+  /** If it may be stored, the broker's refusal of its numbers no longer proves the opposite. */
+  void markUndecidable() {
+    undecidable = maybeStored;
+  }
+
+  boolean isUndecidable() {
+    return undecidable;
+  }
+
+  /** The broker can't have stored an earlier attempt. */
+  void markNotStored() {
+    maybeStored = false;
+    undecidable = false;
+  }
+
+  /** Whether it has lost records since the batches behind it got their numbers. */
+  boolean leavesGap() {
+    return leavesGap;
+  }
+
   /** One behind it was stored, so it is, too, unless it was refused. */
   void markStoredIfSent() {
     stored = maybeStored && !inFlight;
@@ -200,8 +223,14 @@ final class Batch {
     return List.of(with(records.subList(0, first)), second);
   }
 
-  /** The same batch with some of its records. */
-  Batch with(List<QueuedRecord> some) {
+  /** The same batch without its refused records. */
+  Batch shortenedTo(List<QueuedRecord> rest) {
+    Batch shortened = with(rest);
+    shortened.leavesGap = true;
+    return shortened;
+  }
+
+  private Batch with(List<QueuedRecord> some) {
     Batch part = new Batch(queue, createdMs);
     some.forEach(part::add);
     part.number(producerId, producerEpoch, baseSequence);

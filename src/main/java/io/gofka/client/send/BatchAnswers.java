@@ -29,6 +29,9 @@ final class BatchAnswers {
   static List<Effect> onAnswer(Batch batch, PartitionProduceResponse answer, long nowMs) {
     ErrorCode error = ErrorCode.of(answer.errorCode());
     PartitionQueue queue = batch.queue();
+    if (error == ErrorCode.NONE && batch.leavesGap()) {
+      queue.onGapBehind(batch);
+    }
     return switch (error) {
       // The second one says that it was stored long ago, at an offset that the broker has
       // forgotten.
@@ -37,6 +40,9 @@ final class BatchAnswers {
       case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> {
         if (batch.isStored()) {
           yield onStored(batch, FORGOTTEN, FORGOTTEN, nowMs);
+        }
+        if (batch.isUndecidable() && !queue.isTransactional()) {
+          yield giveUp(batch, refusal(batch, error, ""), nowMs).stream().toList();
         }
         queue.onOutOfSequence(batch, error.toString(), nowMs);
         yield List.of();
@@ -110,7 +116,8 @@ final class BatchAnswers {
     if (batch.isAbandoned() || wrong.isEmpty()) {
       return giveUp(batch, refusal(batch, error, ofBatch), nowMs).stream().toList();
     }
-    batch.queue().replace(batch, right.isEmpty() ? List.of() : List.of(batch.with(right)), nowMs);
+    List<Batch> rest = right.isEmpty() ? List.of() : List.of(batch.shortenedTo(right));
+    batch.queue().replace(batch, rest, nowMs);
     List<Effect> failed = new ArrayList<>();
     wrong.forEach(
         (reason, records) ->

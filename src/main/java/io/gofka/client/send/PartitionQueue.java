@@ -24,6 +24,9 @@ import java.util.random.RandomGenerator;
  *   <li>But after a restart, a broker may remember only the last batch of a producer, and refuse
  *       the repetition of those before it. So the next one that may be stored is sent before
  *       anything is numbered anew: if the broker has it, or takes it, those before it are stored.
+ *   <li>A batch that may be stored can be split or given up, as when {@code max.message.bytes} has
+ *       shrunk. The broker doesn't recognise the parts. So if it refuses their numbers, or the
+ *       numbers of a batch before them, these records fail with an unknown outcome.
  * </ul>
  *
  * <p>The broker tracks producers for each partition, so each partition has an epoch of its own. In
@@ -266,6 +269,12 @@ final class PartitionQueue {
     return before;
   }
 
+  /** The broker has taken a shortened batch, so it has never expected the later numbers. */
+  void onGapBehind(Batch batch) {
+    sent.subList(sent.indexOf(batch) + 1, sent.size()).forEach(Batch::markNotStored);
+    waiting.forEach(Batch::markNotStored);
+  }
+
   /** It wasn't stored now, but may be later. */
   void onRefused(Batch batch, String problem, long nowMs) {
     if (!recovering) { // Those behind it fail for the same reason.
@@ -307,6 +316,9 @@ final class PartitionQueue {
     int place = sent.indexOf(batch);
     sent.remove(place);
     sent.addAll(place, parts);
+    if (batch.isMaybeStored()) {
+      sent.subList(0, place + parts.size()).forEach(Batch::markUndecidable);
+    }
     settle(nowMs);
   }
 

@@ -48,12 +48,7 @@ class BatchOutcomeTest extends DrivenCore {
     assertEquals(List.of(2), ids(((Send) effects.get(1)).batches().get(0).records()));
   }
 
-  @Test
-  void onlyTheRecordsThatTheBrokerNamesFail() {
-    warmUp(1);
-    add(0, 10);
-    add(0, 10);
-    Send send = only(Send.class, after(LINGER_MS));
+  private void refuseFirstRecord(Send send) {
     core.onRequestDone(1, 0, nowMs);
     core.onAnswer(
         send.batches().get(0),
@@ -65,6 +60,14 @@ class BatchOutcomeTest extends DrivenCore {
                         .batchIndex(0)
                         .batchIndexErrorMessage("it has no key"))),
         nowMs);
+  }
+
+  @Test
+  void onlyTheRecordsThatTheBrokerNamesFail() {
+    warmUp(1);
+    add(0, 10);
+    add(0, 10);
+    refuseFirstRecord(only(Send.class, after(LINGER_MS)));
 
     List<Effect> effects = next();
     assertEquals(List.of(1), ids(((Failed) effects.get(0)).records()));
@@ -146,6 +149,60 @@ class BatchOutcomeTest extends DrivenCore {
     var unknown = assertInstanceOf(GofkaException.Unavailable.class, failed.cause());
     assertTrue(unknown.outcomeUnknown());
     assertEquals(Optional.of("TOPIC_AUTHORIZATION_FAILED"), unknown.code());
+  }
+
+  private void loseAnswerAndRefuseTheRepetitionAsTooLarge() {
+    warmUp(1);
+    add(0, 100);
+    add(0, 100);
+    lose(only(Send.class, after(LINGER_MS)));
+    next();
+    describe(1, 1);
+    answer(only(Send.class, after(PartitionQueue.LATE_MS)), ErrorCode.MESSAGE_TOO_LARGE);
+  }
+
+  @Test
+  void partsOfABatchThatMayBeStoredGetNoNewNumbers() {
+    loseAnswerAndRefuseTheRepetitionAsTooLarge();
+    answer(only(Send.class, next()), ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+
+    List<Effect> effects = next();
+    Failed first = assertInstanceOf(Failed.class, effects.get(0));
+    answer((Send) effects.get(1), ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    for (Failed failed : List.of(first, only(Failed.class, next()))) {
+      assertTrue(((GofkaException.Unavailable) failed.cause()).outcomeUnknown());
+    }
+    assertTrue(core.isEmpty());
+  }
+
+  @Test
+  void partsOfABatchWithoutAnAnswerAreStoredIfTheBrokerTakesThem() {
+    loseAnswerAndRefuseTheRepetitionAsTooLarge();
+    answer(only(Send.class, next()), ErrorCode.NONE);
+
+    List<Effect> effects = next();
+    assertEquals(List.of(1), ids(((Stored) effects.get(0)).batch().records()));
+    answer((Send) effects.get(1), ErrorCode.NONE);
+    assertEquals(List.of(2), ids(only(Stored.class, next()).batch().records()));
+  }
+
+  @Test
+  void validRecordsBehindAShortenedBatchGetNewNumbersAlthoughTheirAnswerWasLost() {
+    warmUp(1);
+    for (int i = 0; i < 4; i++) {
+      add(0, 400);
+    }
+    after(LINGER_MS).forEach(send -> lose((Send) send));
+    next();
+    describe(1, 1);
+    refuseFirstRecord(only(Send.class, after(PartitionQueue.LATE_MS)));
+    answer((Send) next().get(1), ErrorCode.NONE);
+    refuseFirstRecord((Send) next().get(1));
+    answer((Send) next().get(1), ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+
+    Batch again = only(Send.class, next()).batches().get(0);
+    assertEquals(List.of(4), ids(again.records()));
+    assertEquals(1, again.producerEpoch());
   }
 
   @Test

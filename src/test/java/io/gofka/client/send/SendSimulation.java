@@ -38,7 +38,8 @@ import java.util.stream.IntStream;
 /**
  * A producer and the leaders of three partitions in virtual time, with faults from a seed: answers
  * are late or lost, connections break and what was on them arrives later, leaders change and lose
- * what wasn't committed, silent producers are forgotten, batches and records are refused.
+ * what wasn't committed, silent producers are forgotten, batches and records are refused, and the
+ * limit on a batch's size changes.
  */
 final class SendSimulation {
   private static final String TOPIC = "orders";
@@ -74,6 +75,7 @@ final class SendSimulation {
   private long nowMs;
   private long eventCount;
   private int recordCount;
+  private int maxBatchRecords = MAX_BATCH_RECORDS;
   private boolean faulty = true;
   private long wakeMs = Long.MAX_VALUE;
   private long lastProducerId = 100;
@@ -203,6 +205,7 @@ final class SendSimulation {
   }
 
   private void disturb() {
+    maxBatchRecords = 1 + random.nextInt(MAX_BATCH_RECORDS);
     int node = 1 + random.nextInt(NODES);
     switch (random.nextInt(5)) {
       case 0, 1 -> partitions.get(random.nextInt(PARTITIONS)).elect(node, random);
@@ -298,7 +301,7 @@ final class SendSimulation {
     if (partition.leader != node) {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
-    if (arrived.ids().size() > MAX_BATCH_RECORDS) {
+    if (arrived.ids().size() > maxBatchRecords) {
       return ErrorCode.MESSAGE_TOO_LARGE;
     }
     if (arrived.ids().stream().anyMatch(poisonous::contains)) {

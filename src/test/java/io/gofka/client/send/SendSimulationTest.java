@@ -17,4 +17,12 @@ class SendSimulationTest {
   void mergedBatchesAreThereExactlyOnceAndInOrder() {
     SEEDS.forEach(seed -> new SendSimulation(seed, 500).run());
   }
+
+  @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    for (long seed : Seeds.kept("send-seeds.txt")) {
+      new SendSimulation(seed, 2_000).run();
+      new SendSimulation(seed, 500).run();
+    }
+  }
 }

@@ -53,7 +53,18 @@ public final class LastResort {
       return setRestAside();
     }
     if (isOnlyReplica && place.kind() == Kind.CHANGED && segments(place, disk).size() == 1) {
-      return writePlaceholder() || setRestAside();
+      try (DiskFile opened = disk.open(place.path())) {
+        var file = new DamagedFile(opened);
+        Optional<Placeholder> placeholder = Placeholder.of(place, file);
+        if (placeholder.isPresent() && !placeholder.get().isDoubtful()) {
+          write(placeholder.get(), file);
+          return true;
+        }
+        if (placeholder.isPresent() && !isGivenUp) {
+          return false;
+        }
+      }
+      return setRestAside();
     }
     if (!isGivenUp) {
       return false;
@@ -80,32 +91,24 @@ public final class LastResort {
     return paths;
   }
 
-  private boolean writePlaceholder() throws IOException {
-    try (DiskFile opened = disk.open(place.path())) {
-      var file = new DamagedFile(opened);
-      Optional<Placeholder> placeholder = Placeholder.of(place, file);
-      if (placeholder.isEmpty()) {
-        return false;
-      }
-      String kept = LogFiles.name(place.cut().offset(), LogFiles.REPLACED_HEADER);
-      if (!disk.list(place.folder()).contains(kept)) {
-        disk.replace(
-            LogFiles.in(place.folder(), kept),
-            ByteBufUtil.getBytes(file.read(place.cut().position(), RecordBatch.HEADER_BYTES)));
-      }
-      placeholder.get().write(file);
+  private void write(Placeholder placeholder, DamagedFile file) throws IOException {
+    String kept = LogFiles.name(place.cut().offset(), LogFiles.REPLACED_HEADER);
+    if (!disk.list(place.folder()).contains(kept)) {
+      disk.replace(
+          LogFiles.in(place.folder(), kept),
+          ByteBufUtil.getBytes(file.read(place.cut().position(), RecordBatch.HEADER_BYTES)));
+    }
+    placeholder.write(file);
+    LOG.error(
+        "{}: the disk has damaged {}, and the partition has no other replica. Consumers wait there until you run `gofka scrub {} --give-up`",
+        place.partition(),
+        new OffsetRange(place.cut().offset(), placeholder.endOffset()),
+        place.partition().topic());
+    if (placeholder.endPosition() == file.size()) {
       LOG.error(
-          "{}: the disk has damaged {}, and the partition has no other replica. Consumers wait there until you run `gofka scrub {} --give-up`",
+          "{}: the damage reaches the end of the log, so it may have destroyed unsynced records from offset {} on, too. New records get these offsets: check the offsets of the consumer groups",
           place.partition(),
-          new OffsetRange(place.cut().offset(), placeholder.get().endOffset()),
-          place.partition().topic());
-      if (placeholder.get().endPosition() == file.size()) {
-        LOG.error(
-            "{}: the damage reaches the end of the log, so it may have destroyed unsynced records from offset {} on, too. New records get these offsets: check the offsets of the consumer groups",
-            place.partition(),
-            placeholder.get().endOffset());
-      }
-      return true;
+          placeholder.endOffset());
     }
   }
 

@@ -16,15 +16,17 @@ import java.util.zip.CRC32C;
  * returns it. For a worker.
  *
  * @param endPosition of the next intact batch, or the file's size
+ * @param isDoubtful whether the later batches may be a value that ends like an unfinished write
  */
-record Placeholder(DamagedPlace place, int endPosition, long endOffset) {
+record Placeholder(DamagedPlace place, int endPosition, long endOffset, boolean isDoubtful) {
 
   /**
    * Empty if it is unknown where the damage ends. A record's value may look like batches, so only
    * batches count that continue each other up to the file's end.
    */
   static Optional<Placeholder> of(DamagedPlace place, DamagedFile file) throws IOException {
-    int position = searchStart(place, file);
+    int searchStart = searchStart(place, file);
+    int position = searchStart;
     while (position < file.size()) {
       int start = file.find(position, header -> mayFollow(header, place));
       Optional<RecordBatch> first = file.batchAt(start);
@@ -40,10 +42,11 @@ record Placeholder(DamagedPlace place, int endPosition, long endOffset) {
         position += last.sizeInBytes();
       }
       if (position == file.size() || isUnfinishedWrite(file, position, last.nextOffset())) {
-        return Optional.of(new Placeholder(place, start, first.get().baseOffset()));
+        boolean isDoubtful = position < file.size() && start > searchStart;
+        return Optional.of(new Placeholder(place, start, first.get().baseOffset(), isDoubtful));
       }
     }
-    return Optional.of(new Placeholder(place, file.size(), place.syncedOffset()))
+    return Optional.of(new Placeholder(place, file.size(), place.syncedOffset(), false))
         .filter(
             all ->
                 all.endOffset > place.cut().offset() && all.sizeBytes() > RecordBatch.HEADER_BYTES);

@@ -29,6 +29,10 @@
  *   <li>An only replica stays offline at an unreadable sector, at damage before its last segment,
  *       and where a transaction may have ended. After {@code gofka scrub --give-up}, its unreadable
  *       sector becomes a damaged range, unless a transaction may have ended there.
+ *   <li>An only replica also stays offline if an unfinished write ends the batches behind a lost
+ *       header, because a record's value may be a piece of another log. Behind a lost header, a
+ *       value passes for records only if its batches have later offsets, and join the record's end
+ *       to the log's end or to the next batch without a gap.
  * </ul>
  *
  * <h2>Records that a power failure may have torn</h2>

@@ -397,17 +397,25 @@ class DamagedSectorTest {
 
   private void appendUnfinishedWriteWithBatchesInItsValue(int missingBytes) throws IOException {
     shards.append(2);
-    ByteBuf value = Unpooled.buffer();
-    for (int offset = 3; offset <= 4; offset++) {
-      ByteBuf inner = Batches.plain(ManualShardHost.NOW, "false");
-      new RecordBatch(inner, inner.readerIndex()).assign(offset, 1);
-      value.writeBytes(inner);
-      inner.release();
+    appendValue(batchesAt(3, 4));
+    truncate(disk(1).content(SEGMENT).length - missingBytes);
+  }
+
+  private static ByteBuf batchesAt(int... offsets) {
+    ByteBuf batches = Unpooled.buffer();
+    for (int offset : offsets) {
+      ByteBuf batch = Batches.plain(ManualShardHost.NOW, "false");
+      new RecordBatch(batch, batch.readerIndex()).assign(offset, 1);
+      batches.writeBytes(batch);
+      batch.release();
     }
+    return batches;
+  }
+
+  private void appendValue(ByteBuf value) {
     var outer = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
     outer.add(ManualShardHost.NOW, Optional.empty(), Optional.of(value));
     shards.append(outer.build(), Origin.COORDINATOR);
-    truncate(disk(1).content(SEGMENT).length - missingBytes);
   }
 
   private void truncate(int sizeBytes) throws IOException {
@@ -631,12 +639,7 @@ class DamagedSectorTest {
   void valueThatLooksLikeTheNextBatchIsNotTakenForIt() throws IOException {
     start(1);
     shards.append(2);
-    ByteBuf inner = Batches.plain(ManualShardHost.NOW, "false");
-    new RecordBatch(inner, inner.readerIndex()).assign(3, 1);
-    var outer = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT);
-    outer.add(ManualShardHost.NOW, Optional.empty(), Optional.of(inner));
-    inner.release();
-    shards.append(outer.build(), Origin.COORDINATOR);
+    appendValue(batchesAt(3));
     append(5);
     int batch = shards.batchBytes(0);
     lose(1, batch, 2 * batch + RecordBatch.HEADER_BYTES, Loss.ZEROED);
@@ -645,6 +648,37 @@ class DamagedSectorTest {
     assertArrayEquals(
         Arrays.copyOfRange(written, written.length - 5 * batch, written.length),
         shards.consume(3).array());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5})
+  void valueThatEndsLikeAnUnfinishedWriteIsNotServed(int laterRecords) throws IOException {
+    start(1);
+    shards.append(2);
+    ByteBuf value = batchesAt(3, 4);
+    value.writeLong(5).writeInt(50_000);
+    appendValue(value);
+    append(laterRecords);
+    int header = 2 * shards.batchBytes(0);
+    lose(1, header, header + RecordBatch.HEADER_BYTES, Loss.ZEROED);
+    killAll();
+    shards.cluster.advance(30_000);
+    assertFalse(state(1).isReadable());
+    giveUp(1);
+    assertEquals(2, shards.log(1).logEndOffset());
+    assertEquals(1, DivergingShards.setAside(disk(1)).size());
+  }
+
+  @Test
+  void onlyReplicaKeepsTheBatchesBetweenDamagedRecordsAndAnUnfinishedWrite() throws IOException {
+    start(1);
+    append(RECORDS);
+    int batch = shards.batchBytes(0);
+    lose(1, 10 * batch + RecordBatch.HEADER_BYTES, 11 * batch, Loss.GARBLED);
+    truncate(written.length - 5);
+    killAll();
+    assertEquals(List.of("10-11"), shards.damage(1));
+    assertEquals(RECORDS - 1, shards.log(1).logEndOffset());
   }
 
   @Test

@@ -59,6 +59,12 @@ public record LogDirectory(
     expiring = List.copyOf(expiring);
   }
 
+  /** A start looks the directory up for each partition, so the hash must not visit all folders. */
+  @Override
+  public int hashCode() {
+    return disk.hashCode();
+  }
+
   /**
    * Blocks on the disk.
    *

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,11 +138,13 @@ final class ScrapeRound {
     var response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
     long bytes;
     try (var body = response.body()) {
+      if (response.statusCode() != 200) {
+        String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        throw new AssertionError(
+            request + " was answered with " + response.statusCode() + ": " + text);
+      }
       // Keeping the text would make this JVM collect garbage, and so delay the producer.
       bytes = body.transferTo(OutputStream.nullOutputStream());
-    }
-    if (response.statusCode() != 200) {
-      throw new AssertionError(request + " was answered with " + response.statusCode());
     }
     return new Scrape(first, producer.sent() + 1, Figures.sinceMs(begin), bytes);
   }

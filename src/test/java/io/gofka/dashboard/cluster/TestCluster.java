@@ -30,6 +30,9 @@ public final class TestCluster implements Cluster {
   /** What {@link #ask} answers, by the call's name. */
   public final Map<String, JsonObject> answers = new HashMap<>();
 
+  /** Whether {@link #ask} never gets an answer. */
+  public boolean isSilent;
+
   public final Map<Gap.Part, Gap> gaps = new HashMap<>();
   public Optional<Map<String, String>> topicDefaults = Optional.empty();
 
@@ -115,6 +118,9 @@ public final class TestCluster implements Cluster {
   @Override
   public Future<JsonObject> ask(String nodeId, String call, JsonObject request) {
     asked.add(nodeId + " " + call + " " + request.encode());
+    if (isSilent) {
+      return Future.future(never -> {});
+    }
     JsonObject answer = answers.get(call);
     return answer == null
         ? Future.failedFuture(new Refused("nobody answers " + call))

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Contexts;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.coordinator.group.share.DescribeShareOffsets;
@@ -13,6 +14,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,9 +127,14 @@ public final class OwnLagsShell {
     List<Future<?>> asked = new ArrayList<>();
     logs.byLeader(image, cluster.nowMs())
         .forEach((id, led) -> image.broker(id).ifPresent(broker -> asked.add(ask(broker, led, 0))));
-    return Future.join(asked)
-        .timeout(MAX_ALL_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
-        .otherwiseEmpty();
+    return await(Future.join(asked), MAX_ALL_OFFSETS_WAIT_MS);
+  }
+
+  /** Doesn't fail. A joined future has no context, so its own timeout would leave the loop. */
+  private static Future<Void> await(Future<?> joined, long maxWaitMs) {
+    Promise<Void> onLoop = Contexts.callersPromise();
+    joined.onComplete(ended -> onLoop.complete());
+    return onLoop.future().timeout(maxWaitMs, TimeUnit.MILLISECONDS).otherwiseEmpty();
   }
 
   /** Some partitions after the others, so that the leader serves its clients in between. */
@@ -162,10 +169,7 @@ public final class OwnLagsShell {
 
   private Future<List<TopicLag>> withRecordTimes(List<TopicLag> estimated) {
     return times.isDue()
-        ? askForTimes()
-            .timeout(MAX_TIMES_WAIT_MS, TimeUnit.MILLISECONDS)
-            .otherwiseEmpty()
-            .map(done -> calculate())
+        ? await(askForTimes(), MAX_TIMES_WAIT_MS).map(done -> calculate())
         : Future.succeededFuture(estimated);
   }
 

@@ -103,6 +103,14 @@ class OwnLagsShellTest {
   }
 
   @Test
+  void measurementStaysOnItsLoopIfRecordTimesAreLate() throws Exception {
+    cluster.isSilent = true;
+    List<OffsetsInUse> groups = List.of(group("classic", 90, 70));
+    Thread own = loop.run(() -> Future.succeededFuture(Thread.currentThread()));
+    assertEquals(own, loop.run(() -> lags.measure(groups).map(done -> Thread.currentThread())));
+  }
+
+  @Test
   void recordsThatRetentionHasDeletedMeanwhileAreNoLag() throws Exception {
     leadersKnow(Map.of("orders/0/10", record(10, -8_000)));
     assertEquals(lag(90, 8_000), measure(group("classic", 10, 100)));

@@ -33,6 +33,8 @@
  *       header, because a record's value may be a piece of another log. Behind a lost header, a
  *       value passes for records only if its batches have later offsets, and join the record's end
  *       to the log's end or to the next batch without a gap.
+ *   <li>If an operator gives that damage up, all later batches are set aside, and their offsets are
+ *       used again.
  * </ul>
  *
  * <h2>Records that a power failure may have torn</h2>

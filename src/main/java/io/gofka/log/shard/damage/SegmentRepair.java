@@ -285,7 +285,8 @@ final class SegmentRepair {
         () -> {
           rewrite.keepDamagedBytes();
           if (rewrite.fill(gap, true) == Filled.REFUSED) {
-            throw new IOException("the restored markers don't match the segment's index");
+            throw new IOException(
+                "its index of aborted transactions is damaged, or doesn't match the restored markers");
           }
           return new OffsetRange(gap.startOffset(), gap.endOffset());
         },

@@ -10,6 +10,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.WorkerPool;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Chooses the context, and so the thread, on which Vert.x runs code. */
@@ -64,6 +65,16 @@ public final class Contexts {
   public static <T> Promise<T> callersPromise() {
     Context caller = Vertx.currentContext();
     return caller == null ? Promise.promise() : promise(caller);
+  }
+
+  /**
+   * Succeeds on the caller's context when {@code awaited} has ended, or after {@code maxWaitMs}. If
+   * a future has no context, its own timeout fires on a thread of Netty.
+   */
+  public static Future<Void> waitFor(Future<?> awaited, long maxWaitMs) {
+    Promise<Void> ended = callersPromise();
+    awaited.onComplete(result -> ended.complete());
+    return ended.future().timeout(maxWaitMs, TimeUnit.MILLISECONDS).otherwiseEmpty();
   }
 
   /** The start of a chain of futures whose steps all run on the context. */

@@ -3,6 +3,7 @@ package io.gofka.dashboard.remote;
 import io.gofka.client.Gofka;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ClusterEvent;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -120,6 +120,10 @@ public final class PolledCluster implements Cluster {
   /** Reads again what a command may have changed. Waits some seconds at most, and never fails. */
   public Future<Void> refresh() {
     wake();
+    return Contexts.waitFor(pollEverythingAgain(), REFRESH_WAIT_MS);
+  }
+
+  private Future<Void> pollEverythingAgain() {
     return pollMetadata() // A request in flight may have been answered before the command.
         .compose(
             earlier -> {
@@ -133,9 +137,7 @@ public final class PolledCluster implements Cluster {
               settings.hurry();
               brokers.hurry();
               return pollFigures();
-            })
-        .timeout(REFRESH_WAIT_MS, TimeUnit.MILLISECONDS)
-        .otherwiseEmpty();
+            });
   }
 
   public Future<Void> close() {

@@ -5,6 +5,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
+import io.gofka.common.internals.Contexts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.pcollections.HashTreePMap;
@@ -98,10 +98,7 @@ final class PolledMetadata {
   /** Without its reassignment, a new replica would look like a replica that has fallen behind. */
   private Future<Void> maybeReadReassignments(Map<String, TopicLayout> layouts) {
     return layouts.values().stream().anyMatch(this::hasNewReplicas)
-        ? quorum
-            .readReassignmentsNow()
-            .timeout(Poll.OVERDUE_MS, TimeUnit.MILLISECONDS)
-            .otherwiseEmpty()
+        ? Contexts.waitFor(quorum.readReassignmentsNow(), Poll.OVERDUE_MS)
         : Future.succeededFuture();
   }
 

@@ -14,7 +14,9 @@ import io.gofka.dashboard.cluster.Gap.Kind;
 import io.gofka.dashboard.cluster.Gap.Part;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,6 +141,16 @@ class PolledClusterTest {
 
     assertGap(Kind.PARTIAL, Part.OFFSETS, "KAFKA_STORAGE_ERROR");
     assertEquals(Optional.empty(), log());
+  }
+
+  @Test
+  void refreshOfASilentClusterEndsOnTheLoop() throws Exception {
+    kafka.watch();
+    List.of(1, 2, 3).forEach(kafka.brokers::silence);
+
+    Future<Thread> ended = kafka.get(() -> cluster.refresh().map(late -> Thread.currentThread()));
+
+    assertEquals(kafka.get(Thread::currentThread), Hang.await(ended));
   }
 
   @Test

@@ -14,7 +14,6 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,14 +126,7 @@ public final class OwnLagsShell {
     List<Future<?>> asked = new ArrayList<>();
     logs.byLeader(image, cluster.nowMs())
         .forEach((id, led) -> image.broker(id).ifPresent(broker -> asked.add(ask(broker, led, 0))));
-    return await(Future.join(asked), MAX_ALL_OFFSETS_WAIT_MS);
-  }
-
-  /** Doesn't fail. A joined future has no context, so its own timeout would leave the loop. */
-  private static Future<Void> await(Future<?> joined, long maxWaitMs) {
-    Promise<Void> onLoop = Contexts.callersPromise();
-    joined.onComplete(ended -> onLoop.complete());
-    return onLoop.future().timeout(maxWaitMs, TimeUnit.MILLISECONDS).otherwiseEmpty();
+    return Contexts.waitFor(Future.join(asked), MAX_ALL_OFFSETS_WAIT_MS);
   }
 
   /** Some partitions after the others, so that the leader serves its clients in between. */
@@ -169,7 +161,7 @@ public final class OwnLagsShell {
 
   private Future<List<TopicLag>> withRecordTimes(List<TopicLag> estimated) {
     return times.isDue()
-        ? await(askForTimes(), MAX_TIMES_WAIT_MS).map(done -> calculate())
+        ? Contexts.waitFor(askForTimes(), MAX_TIMES_WAIT_MS).map(done -> calculate())
         : Future.succeededFuture(estimated);
   }
 

@@ -377,7 +377,7 @@ final class RottingDisks {
 
   /**
    * Without an index, a start can't notice a false leader epoch that has begun and fits its
-   * neighbours. {@code DamagedSectorTest} shows that such an epoch costs no record.
+   * neighbours. {@code FalseEpochTest} shows that such an epoch costs no record.
    */
   void sparePlausibleEpochs(SimulatedBroker broker) {
     remaining().stream()

@@ -296,6 +296,16 @@ class PartialAuthorizationTest extends GroupBroker {
   }
 
   @Test
+  void missingRightToCreateATopicComesBeforeItsInvalidName() throws Exception {
+    assertAnswer(
+        "CREATE .*",
+        ApiKey.METADATA,
+        9,
+        "{topics: [{name: bad name}], allowAutoTopicCreation: true}",
+        "topics: [{errorCode: TOPIC_AUTHORIZATION_FAILED, name: bad name}]");
+  }
+
+  @Test
   void topicsGrowAndAreDeletedThatTheClientMay() throws Exception {
     assertAnswer(
         "ALTER TOPIC secret",

@@ -98,18 +98,14 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     boolean create =
         request.allowAutoTopicCreation() && broker.config().get().get(AUTO_CREATE_TOPICS_ENABLE);
     for (String name : names) {
-      if (!broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, name)) {
+      boolean isToCreate = create && image.topic(name).isEmpty();
+      if (!broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, name)
+          || (isToCreate && !CreateTopicsHandler.mayCreate(broker, context, name))) {
         errors.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       } else if (TopicNames.mistake(name).isPresent()) {
         errors.put(name, ErrorCode.INVALID_TOPIC_EXCEPTION);
-      } else if (create
-          && image.topic(name).isEmpty()
-          && !name.equals(TopicNames.CLUSTER_METADATA)) {
-        if (CreateTopicsHandler.mayCreate(broker, context, name)) {
-          missing.add(InternalTopics.newTopic(name, broker.config().get(), image));
-        } else {
-          errors.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-        }
+      } else if (isToCreate && !name.equals(TopicNames.CLUSTER_METADATA)) {
+        missing.add(InternalTopics.newTopic(name, broker.config().get(), image));
       }
     }
     if (missing.isEmpty()) {

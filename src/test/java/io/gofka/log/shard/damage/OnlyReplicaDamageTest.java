@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A start finds damage in a log of which no other broker has a copy. */
+/** A start finds damage that no other replica can patch. */
 class OnlyReplicaDamageTest extends KilledShards {
   @ParameterizedTest
   @CsvSource({"ZEROED, false", "ZEROED, true", "GARBLED, false"})

@@ -59,11 +59,6 @@ class DemoPagesIT {
     }
   }
 
-  private static void choose(String node, String command) {
-    BROWSER.click(Kind.BUTTON, node);
-    BROWSER.click(Kind.BUTTON, command);
-  }
-
   @Test
   void eachPageOpens() {
     PAGES.forEach(
@@ -109,9 +104,11 @@ class DemoPagesIT {
 
   @Test
   void controllerAndBrokerAreFenced() {
-    BROWSER.open(page + "/");
     for (String node : new String[] {"Controller 101", "Broker 3"}) {
-      choose(node, "Fence " + node.toLowerCase(Locale.ROOT));
+      BROWSER.open(page + "/chaos?kind=fence&node=" + node.substring(node.indexOf(' ') + 1));
+      BROWSER.click(Kind.BUTTON, "Until undo");
+      BROWSER.click(Kind.BUTTON, "Fence " + node.toLowerCase(Locale.ROOT) + " until I undo it");
+      BROWSER.click(Kind.LINK, "Now");
       BROWSER.see(node + " is fenced, on purpose.");
       BROWSER.click(Kind.BUTTON, "Undo all");
       BROWSER.seeNot(node + " is fenced, on purpose.");
@@ -183,11 +180,11 @@ class DemoPagesIT {
   @Test
   void aKilledBrokerCostsNoRecord() {
     BROWSER.open(page + "/");
-    choose("Broker 1", "Kill broker 1");
+    BROWSER.click(Kind.BUTTON, "Broker 1");
+    BROWSER.click(Kind.BUTTON, "Kill broker 1 for 10 s");
     BROWSER.click(Kind.LINK, "Chaos");
     BROWSER.see("Broker 1 was killed from the dashboard.");
     BROWSER.see("lead");
-    BROWSER.click(Kind.BUTTON, "Undo all");
     BROWSER.see("The cluster recovered. No checked record was lost.");
     BROWSER.see("Records lost\n0");
     BROWSER.press("t");

@@ -94,6 +94,9 @@ class DifferentialIT {
         Function<Sequence, SequenceRun.Result> run =
             sequence -> SequenceRun.run(sequence, kafka, gofka);
         compare(shape, seeds.iterator(), run);
+        if (shape.equals(shapes.get(0)) && !Seeds.isReplay()) {
+          compare(shape, Seeds.kept("differential-seeds.txt").iterator(), run);
+        }
         if (mustReachEveryVersion(shape)) {
           compare(shape, seedsForMissingVersions(), run);
         }

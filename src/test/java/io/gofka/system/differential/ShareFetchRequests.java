@@ -1,6 +1,7 @@
 package io.gofka.system.differential;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.support.Hang;
 import io.gofka.system.differential.Deliveries.Acknowledgement;
 import java.util.ArrayList;
@@ -272,7 +273,9 @@ final class ShareFetchRequests implements Requests {
     send(request, version, partitions(), acknowledgements(member, types));
   }
 
-  private void send(
+  /** Returns the error of the whole request. */
+  @CanIgnoreReturnValue
+  private Errors send(
       ShareAcknowledgeRequestData request,
       int version,
       List<Partition> partitions,
@@ -301,6 +304,7 @@ final class ShareFetchRequests implements Requests {
         .anyMatch(it -> it.errorCode() == 0)) {
       batches.forEach(it -> deliveries.onAcknowledged(request.memberId(), it));
     }
+    return Errors.forCode(answer.errorCode());
   }
 
   // ---- fetches
@@ -397,7 +401,9 @@ final class ShareFetchRequests implements Requests {
     request.topics().add(entries);
   }
 
-  private void send(
+  /** Returns the error of the whole request. */
+  @CanIgnoreReturnValue
+  private Errors send(
       ShareFetchRequestData request,
       int version,
       List<Partition> partitions,
@@ -405,6 +411,7 @@ final class ShareFetchRequests implements Requests {
     partitions.forEach(it -> add(request, it, batches));
     var answer = session.compare(leader(), request, version, ShareFetchResponseData.class);
     onFetched(request, answer, partitions.contains(queue) ? batches : List.of());
+    return Errors.forCode(answer.errorCode());
   }
 
   private void onFetched(
@@ -481,24 +488,24 @@ final class ShareFetchRequests implements Requests {
     }
     List<Acknowledgement> batches =
         draw.oneIn(2) ? acknowledgements(member, List.of(ACCEPT, REJECT)) : List.of();
-    if (draw.oneIn(2)) {
-      send(
-          newFetch(member).setShareSessionEpoch(CLOSE),
-          draw.version(ApiKeys.SHARE_FETCH),
-          partitions(),
-          batches);
-    } else {
-      send(
-          new ShareAcknowledgeRequestData()
-              .setGroupId(groupId)
-              .setMemberId(member)
-              .setShareSessionEpoch(CLOSE),
-          draw.version(ApiKeys.SHARE_ACKNOWLEDGE),
-          partitions(),
-          batches);
+    // A request that fails in Kafka releases nothing. That deviation ends the sequence.
+    if (sendClose(member, batches) != Errors.UNKNOWN_SERVER_ERROR) {
+      deliveries.onSessionClosed(member);
+      fetchAll(member());
     }
-    deliveries.onSessionClosed(member);
-    fetchAll(member());
+  }
+
+  private Errors sendClose(String member, List<Acknowledgement> batches) {
+    if (draw.oneIn(2)) {
+      var fetch = newFetch(member).setShareSessionEpoch(CLOSE);
+      return send(fetch, draw.version(ApiKeys.SHARE_FETCH), partitions(), batches);
+    }
+    var request =
+        new ShareAcknowledgeRequestData()
+            .setGroupId(groupId)
+            .setMemberId(member)
+            .setShareSessionEpoch(CLOSE);
+    return send(request, draw.version(ApiKeys.SHARE_ACKNOWLEDGE), partitions(), batches);
   }
 
   private void describeOffsets() {

@@ -8,6 +8,7 @@ import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.browser.PageCrawl.Names;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.TestFolders;
 import java.util.List;
@@ -66,6 +67,14 @@ class DemoPagesIT {
           BROWSER.open(page + path);
           BROWSER.see(text);
         });
+  }
+
+  @Test
+  void firstPageHasACellForEachReplica() {
+    BROWSER.open(page + "/");
+    BROWSER.see("Every broker answers.");
+    String script = "return document.querySelectorAll('.cell[title^=\"orders-\"]').length";
+    Await.until("18 cells of orders", () -> BROWSER.run(script).equals(18L));
   }
 
   @Test

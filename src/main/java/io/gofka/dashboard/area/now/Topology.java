@@ -26,6 +26,7 @@ final class Topology {
   }
 
   private static final int MOST_CELLS = 60;
+  private static final int MOST_TOPICS_WITH_CELLS = 20;
   private static final int MOST_CARDS = 12;
   static final int MOST_TOPICS = 12;
   static final int MOST_UNWELL = 24;
@@ -38,10 +39,9 @@ final class Topology {
     this.placement = placement;
     ClusterImage image = placement.image();
     int most = placement.brokers().values().stream().mapToInt(Copies::all).max().orElse(0);
+    boolean cellsFit = most <= MOST_CELLS && placement.topics() <= MOST_TOPICS_WITH_CELLS;
     this.detail =
-        image.brokers().size() > MOST_CARDS
-            ? Detail.ROWS
-            : most > MOST_CELLS || placement.topics() > MOST_TOPICS ? Detail.BARS : Detail.CELLS;
+        image.brokers().size() > MOST_CARDS ? Detail.ROWS : cellsFit ? Detail.CELLS : Detail.BARS;
     this.shown = topicsToShow(image);
   }
 
@@ -59,10 +59,11 @@ final class Topology {
    * where there are so many partitions that the picture changes anyway.
    */
   private List<TopicImage> topicsToShow(ClusterImage image) {
+    int limit = detail == Detail.CELLS ? MOST_TOPICS_WITH_CELLS : MOST_TOPICS;
     List<TopicImage> unwell = new ArrayList<>();
     List<TopicImage> well = new ArrayList<>();
     for (TopicImage topic : image.topicsByName().values()) {
-      if (unwell.size() == MOST_TOPICS) {
+      if (unwell.size() == limit) {
         break;
       }
       if (topic.internal() && detail == Detail.CELLS) {
@@ -70,11 +71,11 @@ final class Topology {
       }
       if (!isWell(topic)) {
         unwell.add(topic);
-      } else if (!topic.internal() && well.size() < MOST_TOPICS) {
+      } else if (!topic.internal() && well.size() < limit) {
         well.add(topic);
       }
     }
-    unwell.addAll(well.subList(0, Math.min(well.size(), MOST_TOPICS - unwell.size())));
+    unwell.addAll(well.subList(0, Math.min(well.size(), limit - unwell.size())));
     unwell.sort((a, b) -> a.name().compareTo(b.name()));
     return unwell;
   }

@@ -31,6 +31,18 @@ class TopologyTest {
   }
 
   @Test
+  void twentySmallTopicsAllHaveCells() {
+    ClusterImage image = Placements.cluster(3, Set.of());
+    for (int topic = 0; topic < 20; topic++) {
+      image = Placements.withTopic(image, "topic-" + topic, 1, 3);
+    }
+    Topology topology = of(image);
+    assertEquals(Detail.CELLS, topology.detail());
+    assertEquals(20, topology.on(1).size());
+    assertEquals(Detail.BARS, of(Placements.withTopic(image, "last", 1, 3)).detail());
+  }
+
+  @Test
   void copiesOnAFencedBrokerAreOfflineAndOthersThatLagCatchUp() {
     ClusterImage image =
         Images.with(

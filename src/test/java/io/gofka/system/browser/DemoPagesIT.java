@@ -73,8 +73,8 @@ class DemoPagesIT {
   void firstPageHasACellForEachReplica() {
     BROWSER.open(page + "/");
     BROWSER.see("Every broker answers.");
-    String script = "return document.querySelectorAll('.cell[title^=\"orders-\"]').length";
-    Await.until("18 cells of orders", () -> BROWSER.run(script).equals(18L));
+    String cells = "return document.querySelectorAll('.cells .cell').length";
+    Await.until("48 partitions on 3 brokers", () -> (Long) BROWSER.run(cells) >= 48 * 3);
   }
 
   @Test

@@ -4,8 +4,11 @@ import io.gofka.tools.input.CsvRows.Row;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,41 +29,63 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
 
   private static final Pattern NUMBER_OR_DATE = Pattern.compile("\\s*+[-+]?\\d[-+\\d.,:/TZ ]*+");
 
+  /**
+   * The start of a file with some delimiter.
+   *
+   * @param isQuoted whether a line begins inside a quoted cell, or begins a row that ends in quotes
+   */
+  private record Reading(List<Row> rows, LongPredicate isQuoted) {}
+
   static HeaderSearch in(String start, CsvOptions options) throws IOException {
     Matcher declared = DECLARED.matcher(start);
     boolean isDeclared = declared.lookingAt();
     String delimiters = options.delimiter().orElse(isDeclared ? declared.group(1) : DELIMITERS);
     long firstLine = options.headerLine().orElse(isDeclared ? 2L : 1L);
     List<HeaderSearch> tries = new ArrayList<>();
+    // With a wrong delimiter, the lines of a quoted cell look like rows.
+    LongPredicate isQuoted = line -> false;
     for (int i = 0; i < delimiters.length(); i++) {
       char delimiter = delimiters.charAt(i);
-      List<Row> rows = rowsOf(start, delimiter, firstLine);
+      Reading reading = read(start, delimiter, firstLine);
+      List<Row> rows = reading.rows();
       // Writers don't quote a '|', so a single column of such texts would look like a titled table.
       boolean mayHaveTitle = options.headerLine().isEmpty() && delimiter != '|';
-      tries.add(new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0));
+      var found = new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0);
+      tries.add(found);
+      if (found.hasColumns()) {
+        isQuoted = isQuoted.or(reading.isQuoted());
+      }
     }
     HeaderSearch best = tries.get(Math.max(0, delimiters.indexOf(',')));
     long mostRows = 0;
     for (HeaderSearch each : tries) {
-      if (each.fittingRows() > mostRows) {
+      long rows = each.fittingRows(isQuoted);
+      if (rows > mostRows) {
         best = each;
-        mostRows = each.fittingRows();
+        mostRows = rows;
       }
     }
     return best;
   }
 
-  private static List<Row> rowsOf(String start, char delimiter, long firstLine) throws IOException {
+  private static Reading read(String start, char delimiter, long firstLine) throws IOException {
     List<Row> rows = new ArrayList<>();
+    Set<Long> rowLines = new HashSet<>();
+    long unknownFromLine = Long.MAX_VALUE;
     var reader = new CsvRows(new StringReader(start), delimiter, 1);
     try {
       for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
+        rowLines.add(row.get().line());
         row.filter(each -> each.line() >= firstLine && each.width() > 0).ifPresent(rows::add);
       }
     } catch (BadLineException malformed) {
       // The start may end inside a row. A real mistake is named when the file is read.
+      if (!reader.endsInQuotes()) {
+        unknownFromLine = reader.line();
+      }
     }
-    return rows;
+    long endLine = unknownFromLine;
+    return new Reading(rows, line -> line < endLine && !rowLines.contains(line));
   }
 
   /**
@@ -89,13 +114,18 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
         && rows.get(index + 1).line() > row.line() + String.join(",", row.cells()).lines().count();
   }
 
-  private long fittingRows() {
-    if (rows.isEmpty() || rows.get(index).cells().size() < 2) {
+  private boolean hasColumns() {
+    return !rows.isEmpty() && rows.get(index).cells().size() > 1;
+  }
+
+  private long fittingRows(LongPredicate isQuoted) {
+    if (!hasColumns()) {
       return 0;
     }
     int width = rows.get(index).width();
     return rows.stream()
         .skip(index)
+        .filter(row -> !isQuoted.test(row.line()))
         .filter(row -> row.width() <= width && row.cells().size() >= width)
         .count();
   }

@@ -74,6 +74,22 @@ class CsvInputTest {
     assertSome(problem, read(text, CsvOptions.DEFAULT, "id"));
   }
 
+  /** The header is searched in the first 100 lines. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 5, 500})
+  void tableInAQuotedCellDoesNotChooseTheDelimiter(int lines) throws IOException {
+    for (String outer : List.of(",", ";", "\t", "|")) {
+      for (String inner : List.of(",", ";", "\t", "|")) {
+        String cell = "first" + ("~x" + inner + "y").repeat(lines);
+        String json = cell.replace("~", "\\r\\n").replace("\t", "\\t");
+
+        assertEquals(
+            List.of("line 2 a {\"id\":\"a\",\"text\":\"" + json + "\"}"),
+            read("id" + outer + "text~a" + outer + '"' + cell + '"', CsvOptions.DEFAULT, "id"));
+      }
+    }
+  }
+
   @Test
   void rowInAnotherCharsetIsNamed() throws IOException {
     var latin = new ByteArrayInputStream("a,b\nx,y\nZoë,y".getBytes(ISO_8859_1));

@@ -69,7 +69,12 @@ class RoundTripTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void randomRecordsComeBackAsTheyWere(boolean csv) throws Exception {
-    for (long seed : Seeds.of(500, 5_000, 2)) {
+    assertRandomRecordsComeBack(Seeds.kept("round-trip-seeds.txt"), csv);
+    assertRandomRecordsComeBack(Seeds.of(500, 5_000, 2), csv);
+  }
+
+  private void assertRandomRecordsComeBack(Seeds seeds, boolean csv) throws Exception {
+    for (long seed : seeds) {
       var random = new SplittableRandom(seed);
       List<Header> headers =
           Stream.generate(() -> new Header(text(random), data(random)))

@@ -2,12 +2,10 @@ package io.gofka.tools.input;
 
 import io.gofka.tools.input.CsvRows.Row;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,63 +27,31 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
 
   private static final Pattern NUMBER_OR_DATE = Pattern.compile("\\s*+[-+]?\\d[-+\\d.,:/TZ ]*+");
 
-  /**
-   * The start of a file with some delimiter.
-   *
-   * @param isQuoted whether a line begins inside a quoted cell, or begins a row that ends in quotes
-   */
-  private record Reading(List<Row> rows, LongPredicate isQuoted) {}
-
   static HeaderSearch in(String start, CsvOptions options) throws IOException {
     Matcher declared = DECLARED.matcher(start);
     boolean isDeclared = declared.lookingAt();
     String delimiters = options.delimiter().orElse(isDeclared ? declared.group(1) : DELIMITERS);
     long firstLine = options.headerLine().orElse(isDeclared ? 2L : 1L);
+    List<CsvStart> readings = new ArrayList<>();
     List<HeaderSearch> tries = new ArrayList<>();
-    // With a wrong delimiter, the lines of a quoted cell look like rows.
-    LongPredicate isQuoted = line -> false;
     for (int i = 0; i < delimiters.length(); i++) {
       char delimiter = delimiters.charAt(i);
-      Reading reading = read(start, delimiter, firstLine);
-      List<Row> rows = reading.rows();
+      CsvStart reading = CsvStart.read(start, delimiter);
+      readings.add(reading);
+      List<Row> rows = reading.filledRowsFrom(firstLine);
       // Writers don't quote a '|', so a single column of such texts would look like a titled table.
       boolean mayHaveTitle = options.headerLine().isEmpty() && delimiter != '|';
-      var found = new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0);
-      tries.add(found);
-      if (found.hasColumns()) {
-        isQuoted = isQuoted.or(reading.isQuoted());
-      }
+      tries.add(new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0));
     }
-    HeaderSearch best = tries.get(Math.max(0, delimiters.indexOf(',')));
-    long mostRows = 0;
-    for (HeaderSearch each : tries) {
-      long rows = each.fittingRows(isQuoted);
-      if (rows > mostRows) {
-        best = each;
-        mostRows = rows;
-      }
-    }
-    return best;
-  }
-
-  private static Reading read(String start, char delimiter, long firstLine) throws IOException {
-    List<Row> rows = new ArrayList<>();
-    Set<Long> rowLines = new HashSet<>();
-    long unknownFromLine = Long.MAX_VALUE;
-    var reader = new CsvRows(new StringReader(start), delimiter, 1);
-    try {
-      for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
-        rowLines.add(row.get().line());
-        row.filter(each -> each.line() >= firstLine && each.width() > 0).ifPresent(rows::add);
-      }
-    } catch (BadLineException malformed) {
-      // The start may end inside a row. A real mistake is named when the file is read.
-      if (!reader.endsInQuotes()) {
-        unknownFromLine = reader.line();
-      }
-    }
-    long endLine = unknownFromLine;
-    return new Reading(rows, line -> line < endLine && !rowLines.contains(line));
+    LongPredicate isQuoted = CsvStart.quotedLines(readings);
+    return tries.stream()
+        .filter(each -> each.fittingRows(isQuoted) > 0)
+        .min(
+            Comparator.comparingLong((HeaderSearch each) -> -each.fittingRows(isQuoted))
+                .thenComparing(HeaderSearch::hasQuoteInHeader)
+                .thenComparingLong(each -> -each.fittingRows(line -> false))
+                .thenComparingInt(each -> delimiters.indexOf(each.delimiter)))
+        .orElse(tries.get(Math.max(0, delimiters.indexOf(','))));
   }
 
   /**
@@ -114,12 +80,12 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
         && rows.get(index + 1).line() > row.line() + String.join(",", row.cells()).lines().count();
   }
 
-  private boolean hasColumns() {
-    return !rows.isEmpty() && rows.get(index).cells().size() > 1;
+  private boolean hasQuoteInHeader() {
+    return rows.get(index).cells().stream().anyMatch(name -> name.contains("\""));
   }
 
   private long fittingRows(LongPredicate isQuoted) {
-    if (!hasColumns()) {
+    if (rows.isEmpty() || rows.get(index).cells().size() < 2) {
       return 0;
     }
     int width = rows.get(index).width();

@@ -90,6 +90,27 @@ class CsvInputTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      id,tags (a;b)~1,"red;"~2,green                                       # line 3 2 {
+      id,"name; alias"~1,"Ann; A"~2,"Bob; B"                               # line 3 2 {
+      Orders, May;;~Berlin, North;;~id;a;b~1;1,5;"call~"~2;2,5;x~3;3,5;y   # line 7 3 {
+      """)
+  void quoteBesideAnotherDelimiterDoesNotChooseIt(String text, String last) throws IOException {
+    assertSome(last, read(text, CsvOptions.DEFAULT, "id"));
+  }
+
+  @Test
+  void longQuotedCellBelowATitleIsNoTable() throws IOException {
+    String text = "Report~id,text~a,\"first" + "~id;y".repeat(500) + '"';
+
+    assertSome("line 1: there is no column 'id'", read(text, CsvOptions.DEFAULT, "id"));
+  }
+
   @Test
   void rowInAnotherCharsetIsNamed() throws IOException {
     var latin = new ByteArrayInputStream("a,b\nx,y\nZoë,y".getBytes(ISO_8859_1));

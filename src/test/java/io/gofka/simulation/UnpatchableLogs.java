@@ -180,8 +180,10 @@ final class UnpatchableLogs {
         .filter(other -> other.partitionLeaderEpoch() == batch.partitionLeaderEpoch());
   }
 
+  /** A mutant may have written a length that reaches far beyond the file's end. */
   private static boolean isLost(MemoryDisk disk, String path, RecordBatch batch) {
-    return isLost(disk, path, batch.start(), batch.start() + batch.sizeInBytes());
+    int sizeBytes = Math.min(batch.sizeInBytes(), disk.content(path).length - batch.start());
+    return isLost(disk, path, batch.start(), batch.start() + sizeBytes);
   }
 
   /** An unreadable byte costs its whole sector. */

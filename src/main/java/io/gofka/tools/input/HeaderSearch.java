@@ -25,6 +25,8 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
   /** Excel takes the delimiter from such a first line. */
   private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
 
+  private static final Pattern OPENING_QUOTE = Pattern.compile("[" + DELIMITERS + "]\"");
+
   private static final Pattern NUMBER_OR_DATE = Pattern.compile("\\s*+[-+]?\\d[-+\\d.,:/TZ ]*+");
 
   static HeaderSearch in(String start, CsvOptions options) throws IOException {
@@ -111,6 +113,10 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
           "doesn't look like a header, because it has '%.40s'; add a row with the names of the columns, or set --header-line"
               .formatted(data.get()));
     }
+    if (hasQuotedCellInTitle()) {
+      throw new BadLineException(
+          "could be the header, or part of a quoted cell; correct the quotes above it, or set --header-line");
+    }
     if (mayBeSingleColumn()) {
       throw new BadLineException(
           "could be the header, or a row of a single column with commas; set --header-line, or --delimiter to ';' for a single column");
@@ -122,6 +128,14 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
           "could be the header or a title; set --header-line to %s or %s"
               .formatted(line(), rows.get(index + 1).line()));
     }
+  }
+
+  /** With another delimiter, the title would be rows of a table. */
+  private boolean hasQuotedCellInTitle() {
+    return rows.stream()
+        .limit(index)
+        .flatMap(row -> row.cells().stream())
+        .anyMatch(OPENING_QUOTE.asPredicate());
   }
 
   /** A spreadsheet that writes semicolons doesn't quote a cell such as "Doe, Jane". */

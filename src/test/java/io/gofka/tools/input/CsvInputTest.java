@@ -69,6 +69,7 @@ class CsvInputTest {
       1,x~2,y                 # line 1: doesn't look like a header
       id~Doe, Jane~Roe, Max   # line 2: could be the header, or a row
       Shop,North~~id,a~1,x    # line 1: could be the header or a title
+      id,a~1,"5" x~id;y~x;z"  # line 3: could be the header, or part of a quoted cell
       """)
   void badRowIsNamedByItsLine(String text, String problem) throws IOException {
     assertSome(problem, read(text, CsvOptions.DEFAULT, "id"));

@@ -21,8 +21,13 @@ final class CsvRows {
 
   /**
    * @param line where the row begins
+   * @param hasBareQuote whether a cell that isn't quoted has a quote
    */
-  record Row(long line, List<String> cells) {
+  record Row(long line, List<String> cells, boolean hasBareQuote) {
+    long lastLine() {
+      return line + (String.join(",", cells) + ",").lines().count() - 1;
+    }
+
     /** The number of cells up to the last cell that isn't blank. */
     int width() {
       int width = cells.size();
@@ -97,12 +102,14 @@ final class CsvRows {
   private final class RowBuilder extends AbstractBaseCsvCallbackHandler<Row> {
     private List<String> cells;
     private int chars;
+    private boolean hasBareQuote;
 
     @Override
     protected void handleBegin(long startingLine) {
       line = firstLine + startingLine - 1;
       cells = new ArrayList<>();
       chars = 0;
+      hasBareQuote = false;
     }
 
     @Override
@@ -111,12 +118,14 @@ final class CsvRows {
       if (chars > MAX_ROW_CHARS || index >= CsvHeader.MAX_COLUMNS) {
         throw new CsvParseException("The row is too large.");
       }
-      cells.add(new String(buffer, offset, length));
+      String cell = new String(buffer, offset, length);
+      hasBareQuote = hasBareQuote || (!quoted && cell.contains("\""));
+      cells.add(cell);
     }
 
     @Override
     protected Row buildRecord() {
-      return new Row(line, cells);
+      return new Row(line, cells, hasBareQuote);
     }
   }
 }

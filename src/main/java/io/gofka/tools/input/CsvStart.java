@@ -51,7 +51,7 @@ record CsvStart(List<Row> rows, OptionalLong openLine) {
 
   private long firstRowOfSeveralLines() {
     return rows.stream()
-        .filter(row -> lastLine(row) > row.line())
+        .filter(row -> row.lastLine() > row.line())
         .mapToLong(Row::line)
         .findFirst()
         .orElse(openLine.orElse(Long.MAX_VALUE));
@@ -59,11 +59,7 @@ record CsvStart(List<Row> rows, OptionalLong openLine) {
 
   private LongPredicate ownQuotedLines() {
     Set<Long> lines = new HashSet<>();
-    rows.forEach(row -> LongStream.rangeClosed(row.line() + 1, lastLine(row)).forEach(lines::add));
+    rows.forEach(row -> LongStream.rangeClosed(row.line() + 1, row.lastLine()).forEach(lines::add));
     return line -> line >= openLine.orElse(Long.MAX_VALUE) || lines.contains(line);
-  }
-
-  private static long lastLine(Row row) {
-    return row.line() + (String.join(",", row.cells()) + ",").lines().count() - 1;
   }
 }

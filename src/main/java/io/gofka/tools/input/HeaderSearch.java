@@ -49,7 +49,8 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
     return tries.stream()
         .filter(each -> each.fittingRows(isQuoted) > 0)
         .min(
-            Comparator.comparingLong((HeaderSearch each) -> -each.fittingRows(isQuoted))
+            Comparator.comparing((HeaderSearch each) -> each.mayMisreadQuotes(each.rows.size()))
+                .thenComparingLong(each -> -each.fittingRows(isQuoted))
                 .thenComparing(HeaderSearch::hasQuoteInHeader)
                 .thenComparingLong(each -> -each.fittingRows(line -> false))
                 .thenComparingInt(each -> delimiters.indexOf(each.delimiter)))
@@ -77,22 +78,20 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
   }
 
   private static boolean hasGapBelow(List<Row> rows, int index) {
-    Row row = rows.get(index);
-    return index + 1 < rows.size()
-        && rows.get(index + 1).line() > row.line() + String.join(",", row.cells()).lines().count();
+    return index + 1 < rows.size() && rows.get(index + 1).line() > rows.get(index).lastLine() + 1;
   }
 
   private boolean hasQuoteInHeader() {
     return rows.get(index).cells().stream().anyMatch(name -> name.contains("\""));
   }
 
+  /** A title's rows fit too if empty cells fill them up, as a spreadsheet writes them. */
   private long fittingRows(LongPredicate isQuoted) {
     if (rows.isEmpty() || rows.get(index).cells().size() < 2) {
       return 0;
     }
     int width = rows.get(index).width();
     return rows.stream()
-        .skip(index)
         .filter(row -> !isQuoted.test(row.line()))
         .filter(row -> row.width() <= width && row.cells().size() >= width)
         .count();
@@ -113,9 +112,9 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
           "doesn't look like a header, because it has '%.40s'; add a row with the names of the columns, or set --header-line"
               .formatted(data.get()));
     }
-    if (hasQuotedCellInTitle()) {
+    if (mayMisreadQuotes(index + 1)) {
       throw new BadLineException(
-          "could be the header, or part of a quoted cell; correct the quotes above it, or set --header-line");
+          "could be the header, or part of a quoted cell; correct the quotes up to this line, or set --header-line");
     }
     if (mayBeSingleColumn()) {
       throw new BadLineException(
@@ -130,12 +129,14 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
     }
   }
 
-  /** With another delimiter, the title would be rows of a table. */
-  private boolean hasQuotedCellInTitle() {
-    return rows.stream()
-        .limit(index)
-        .flatMap(row -> row.cells().stream())
-        .anyMatch(OPENING_QUOTE.asPredicate());
+  /** With another delimiter, the title may be a table that has a quoted cell in these rows. */
+  private boolean mayMisreadQuotes(int firstRows) {
+    return index > 0
+        && rows.stream()
+            .limit(firstRows)
+            .filter(Row::hasBareQuote)
+            .flatMap(row -> row.cells().stream())
+            .anyMatch(OPENING_QUOTE.asPredicate());
   }
 
   /** A spreadsheet that writes semicolons doesn't quote a cell such as "Doe, Jane". */

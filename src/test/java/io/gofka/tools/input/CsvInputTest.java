@@ -69,7 +69,9 @@ class CsvInputTest {
       1,x~2,y                 # line 1: doesn't look like a header
       id~Doe, Jane~Roe, Max   # line 2: could be the header, or a row
       Shop,North~~id,a~1,x    # line 1: could be the header or a title
-      id,a~1,"5" x~id;y~x;z"  # line 3: could be the header, or part of a quoted cell
+      id,a~1,"5" x~id;y~x;z"  # line 2: text follows the closing quote
+      a,"5" x~id;y~x;z"       # line 2: could be the header, or part of a quoted cell
+      "a"~b,"5" x;id~p;q~r;s" # line 2: could be the header, or part of a quoted cell
       """)
   void badRowIsNamedByItsLine(String text, String problem) throws IOException {
     assertSome(problem, read(text, CsvOptions.DEFAULT, "id"));
@@ -100,9 +102,34 @@ class CsvInputTest {
       id,tags (a;b)~1,"red;"~2,green                                       # line 3 2 {
       id,"name; alias"~1,"Ann; A"~2,"Bob; B"                               # line 3 2 {
       Orders, May;;~Berlin, North;;~id;a;b~1;1,5;"call~"~2;2,5;x~3;3,5;y   # line 7 3 {
+      "Cities: ""A"",""B""\",,~id,name,city~1,Ann,A                         # line 3 1 {
       """)
   void quoteBesideAnotherDelimiterDoesNotChooseIt(String text, String last) throws IOException {
     assertSome(last, read(text, CsvOptions.DEFAULT, "id"));
+  }
+
+  @Test
+  void quotedCellsOfSeveralRowsDoNotChooseTheDelimiter() throws IOException {
+    List<String> cells = List.of("x", "x;y", "\"x;\"", "\"~\"", "\"~p;q~r;s~t;u~v;w\"", "\";~;\"");
+    for (String first : cells) {
+      for (String second : cells) {
+        for (String third : cells) {
+          String text = "id,text~a,%s~b,%s~c,%s".formatted(first, second, third);
+
+          assertEquals(
+              List.of("a", "b", "c"),
+              read(text, CsvOptions.DEFAULT, "id").stream().map(row -> row.split(" ")[2]).toList(),
+              text);
+        }
+      }
+    }
+  }
+
+  @Test
+  void titleWithEmptyCellsCountsForItsDelimiter() throws IOException {
+    assertEquals(
+        List.of("line 3 a {\"id\":\"a\",\"price, EUR\":\"1,5\"}"),
+        read("Orders, May;~id;price, EUR~a;1,5", CsvOptions.DEFAULT, "id"));
   }
 
   @Test

@@ -129,9 +129,13 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
     }
   }
 
-  /** With another delimiter, the title may be a table that has a quoted cell in these rows. */
+  /**
+   * Whether another delimiter would open a quoted cell in the first rows. Then a title without
+   * empty cells may be the real header.
+   */
   private boolean mayMisreadQuotes(int firstRows) {
     return index > 0
+        && rows.get(0).cells().size() < rows.get(index).width()
         && rows.stream()
             .limit(firstRows)
             .filter(Row::hasBareQuote)

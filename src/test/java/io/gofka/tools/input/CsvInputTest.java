@@ -102,6 +102,7 @@ class CsvInputTest {
       id,tags (a;b)~1,"red;"~2,green                                       # line 3 2 {
       id,"name; alias"~1,"Ann; A"~2,"Bob; B"                               # line 3 2 {
       Orders, May;;~Berlin, North;;~id;a;b~1;1,5;"call~"~2;2,5;x~3;3,5;y   # line 7 3 {
+      Orders, May\t~id\thtml~a\t<b style="color:red;">                     # line 3 a {
       "Cities: ""A"",""B""\",,~id,name,city~1,Ann,A                         # line 3 1 {
       """)
   void quoteBesideAnotherDelimiterDoesNotChooseIt(String text, String last) throws IOException {

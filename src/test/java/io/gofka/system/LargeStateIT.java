@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An instance of Gofka Streams whose state is larger than its memory, or than its disk. */
 @InLongRuns
 class LargeStateIT {
-  private static final long MAX_RESIDENT_BYTES = 800_000_000;
+  private static final long MAX_RESIDENT_BYTES = 700_000_000;
 
   @RegisterExtension
   static final BrokerFixture BROKER =
@@ -41,6 +41,8 @@ class LargeStateIT {
   @Test
   void twoGigabytesAreWrittenAndRestoredInLittleMemory() throws Exception {
     try (var testbed = new Testbed(BROKER.broker())) {
+      // As the guide advises. With an arena for each thread, scheduling decides what glibc keeps.
+      testbed.setVariable("MALLOC_ARENA_MAX", "2");
       Path folder = testbed.folder().resolve("large");
       Results.Sum expected = testbed.fill(LAST_VALUE, 2_200_000, "large-in");
       testbed.createTopics("large");

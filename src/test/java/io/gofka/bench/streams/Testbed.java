@@ -11,6 +11,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +38,7 @@ public final class Testbed implements AutoCloseable {
 
   private final Path folder = TestFolders.create("streams");
   private final List<String> created = new ArrayList<>();
+  private final Map<String, String> environment = new HashMap<>();
   private final String bootstrap;
   private final long brokerPid;
   private final Admin admin;
@@ -51,6 +53,13 @@ public final class Testbed implements AutoCloseable {
             Map.of("bootstrap.servers", bootstrap, "batch.size", 1 << 16, "linger.ms", 1),
             new LongSerializer(),
             new ByteArraySerializer());
+    // A killed process leaves its native library behind.
+    setVariable("ROCKSDB_SHAREDLIB_DIR", folder.toString());
+  }
+
+  /** For the applications that start later. */
+  public void setVariable(String name, String value) {
+    environment.put(name, value);
   }
 
   public double brokerCpuMs() {
@@ -99,8 +108,7 @@ public final class Testbed implements AutoCloseable {
     command.addAll(List.of(Application.class.getName(), library, workload.name(), store));
     command.addAll(List.of(bootstrap, folder.toString(), input));
     command.addAll(List.of(names));
-    // A killed process leaves its native library behind.
-    return ForkedProcess.start(command, Map.of("ROCKSDB_SHAREDLIB_DIR", folder.toString()), null);
+    return ForkedProcess.start(command, environment, null);
   }
 
   /** From its beginning. */

@@ -35,7 +35,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * acks=all, readers of every partition and a group that commits. What they are told becomes a
  * {@link History}.
  */
-final class ReplicatedLoad implements AutoCloseable {
+public final class ReplicatedLoad implements AutoCloseable {
   static final int PARTITIONS = 4;
   private static final short REPLICAS = 3;
   private static final int MEMBERS = 2;
@@ -69,7 +69,7 @@ final class ReplicatedLoad implements AutoCloseable {
   /**
    * @param connection the bootstrap servers, and the settings for TLS and a login
    */
-  ReplicatedLoad(Map<String, String> connection, String topic, List<String> codecs) {
+  public ReplicatedLoad(Map<String, String> connection, String topic, List<String> codecs) {
     this.connection = Map.copyOf(connection);
     this.topic = topic;
     this.codecs = List.copyOf(codecs);
@@ -83,7 +83,7 @@ final class ReplicatedLoad implements AutoCloseable {
     return topic;
   }
 
-  void start() throws Exception {
+  public void start() throws Exception {
     try (Admin admin = admin()) {
       var settings = Map.of("min.insync.replicas", "2");
       var newTopic = new NewTopic(topic, PARTITIONS, REPLICAS).configs(settings);
@@ -190,7 +190,7 @@ final class ReplicatedLoad implements AutoCloseable {
   }
 
   /** Waits until every partition takes records. */
-  void awaitProgress() {
+  public void awaitProgress() {
     var before = new HashMap<Integer, Long>();
     for (int p = 0; p < PARTITIONS; p++) {
       before.put(p, history.acknowledgements(p));
@@ -238,7 +238,7 @@ final class ReplicatedLoad implements AutoCloseable {
    *
    * @return what was found wrong, empty when all is well
    */
-  List<String> endAndCheck() throws Exception {
+  public List<String> endAndCheck() throws Exception {
     endProducers();
     readBack();
     return endConsumersAndCheck();

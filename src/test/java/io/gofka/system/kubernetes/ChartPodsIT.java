@@ -1,4 +1,4 @@
-package io.gofka.system;
+package io.gofka.system.kubernetes;
 
 import static io.gofka.system.kubernetes.Kubernetes.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,9 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
-import io.gofka.system.kubernetes.Chart;
-import io.gofka.system.kubernetes.ControlPlane;
-import io.gofka.system.kubernetes.Kubernetes;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.vertx.core.json.JsonObject;

@@ -1,4 +1,4 @@
-package io.gofka.system;
+package io.gofka.system.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
-import io.gofka.system.kubernetes.Kubernetes;
-import io.gofka.system.kubernetes.Manifests;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

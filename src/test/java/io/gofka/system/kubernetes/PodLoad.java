@@ -1,10 +1,10 @@
-package io.gofka.system;
+package io.gofka.system.kubernetes;
 
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.system.kubernetes.Kubernetes;
+import io.gofka.system.ReplicatedLoad;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.TestFolders;

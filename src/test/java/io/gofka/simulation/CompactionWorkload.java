@@ -90,6 +90,11 @@ final class CompactionWorkload extends ReplicationWorkload {
   }
 
   @Override
+  long committedEnd(TopicIdPartition partition) {
+    return committedEnd;
+  }
+
+  @Override
   void startClients() {
     Map<String, String> configs = new HashMap<>(topicConfigs());
     configs.put("cleanup.policy", "compact");

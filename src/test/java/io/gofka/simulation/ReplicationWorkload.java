@@ -125,6 +125,10 @@ class ReplicationWorkload extends MetadataWorkload {
     return records.get(topic).get(partition);
   }
 
+  long committedEnd(TopicIdPartition partition) {
+    return records(partition.topic(), partition.partition()).end();
+  }
+
   /** An offset for DeleteRecords in a partition of {@link #TOPIC}. */
   long chooseDeletion(int partition) {
     return world.between(0, records(TOPIC, partition).end());

@@ -334,8 +334,7 @@ final class RottingDisks {
 
   /** A bad sector or header in a committed batch also costs the batches after it. */
   private boolean hidesOnlyCopy(Rotten place) {
-    long committedEnd =
-        workload.records(place.partition.topic(), place.partition.partition()).end();
+    long committedEnd = workload.committedEnd(place.partition);
     return onlyCopiesBeside(place)
         .map(RecordBatch::baseOffset)
         .filter(offset -> offset >= committedEnd)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.networknt.schema.Schema;
@@ -45,13 +46,13 @@ class JsonRoundTripTest {
       Map<String, Object> root = schema(2);
       root.put("$schema", draft.getDialectId());
       String text = JACKSON.writeValueAsString(root);
-      Schema judge = SchemaRegistry.withDefaultDialect(draft).getSchema(JACKSON.readTree(text));
+      Schema judge = SchemaRegistry.withDefaultDialect(draft).getSchema(spelledAlike(text));
       ParsedSchema parsed = JsonSchemaTest.parse(text);
       for (int i = 0; i < VALUES_PER_SCHEMA; i++) {
         String value = JACKSON.writeValueAsString(value(2));
         byte[] json = parsed.toJson(value.getBytes(UTF_8), 0);
 
-        if (judge.validate(JACKSON.readTree(value)).isEmpty()) {
+        if (judge.validate(spelledAlike(value)).isEmpty()) {
           assertEquals(value, new String(parsed.fromJson(json, Optional.empty()), UTF_8), text);
         } else {
           assertThrows(
@@ -61,6 +62,11 @@ class JsonRoundTripTest {
         }
       }
     }
+  }
+
+  /** In JSON Schema, 1.0 equals 1. The library tells them apart in an array or object. */
+  private static JsonNode spelledAlike(String json) throws IOException {
+    return JACKSON.readTree(json.replaceAll("\\.0(?=[,\\]}]|$)", ""));
   }
 
   private Map<String, Object> schema(int depth) {

@@ -1,5 +1,6 @@
 package io.gofka.log;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.support.Seeds;
 import java.io.IOException;
 import java.util.Random;
@@ -50,6 +51,7 @@ public abstract class RandomHistory {
   }
 
   /** Runs the history of each seed. The result counts only the fixed seeds. */
+  @CanIgnoreReturnValue
   public static Run runAll(Seeds seeds, LongFunction<? extends RandomHistory> ofSeed) {
     Encounters met = new Encounters();
     for (long seed : seeds) {

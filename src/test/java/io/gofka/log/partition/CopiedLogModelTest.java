@@ -49,6 +49,11 @@ class CopiedLogModelTest {
     }
   }
 
+  @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    RandomHistory.runAll(Seeds.kept("copied-log-seeds.txt"), History::new);
+  }
+
   private static final class Node {
     private final WrittenBatches batches = new WrittenBatches();
     private final LogProcess process;
@@ -112,7 +117,7 @@ class CopiedLogModelTest {
         check(following());
       }
       check(leading());
-      long endOffset = leading().batches.nextOffset().orElse(leading().log().logEndOffset());
+      long endOffset = leading().batches.nextOffsetBelow(Long.MAX_VALUE);
       assertEquals(
           Math.max(endOffset, reached), following().log().logEndOffset(), "the copy is complete");
       for (Node node : nodes) {
@@ -226,6 +231,11 @@ class CopiedLogModelTest {
         assertTrue(rounds < 100, "the logs never meet");
         PartitionLog log = follower.log();
         long endOffset = log.logEndOffset();
+        long comparableEndOffset = log.comparableEndOffset(log.highWatermark());
+        if (comparableEndOffset < endOffset) {
+          cutTo(follower, comparableEndOffset); // As FollowerReplica does with a gap at the end.
+          continue;
+        }
         int last = endOffset == 0 ? LeaderEpochs.NONE : log.epochAt(endOffset - 1);
         if (last == LeaderEpochs.NONE) {
           return;

@@ -27,6 +27,7 @@ final class LogProcess {
   final Deque<DiskTask> pending = new ArrayDeque<>();
   LogConfig config;
   PartitionLog log;
+  private boolean hasLostPower;
 
   LogProcess(LogConfig config, long timestampMs) {
     this.config = config;
@@ -102,13 +103,29 @@ final class LogProcess {
   void losePower(Random random) {
     pending.clear();
     disk.losePower(random);
+    hasLostPower = true;
   }
 
   void open(long timestampMs) throws IOException {
     disk.createFolder("topic-0"); // Only existing folders are opened.
     log = LogRecovery.open(disk, "topic-0", PARTITION, config, timestampMs, 0);
+    if (hasLostPower && !log.damage().isEmpty()) {
+      cutAtDamage(timestampMs);
+    }
+    hasLostPower = false;
     log.onCommitted(log.logEndOffset()); // As if there were no other replica.
     takeDiskTasks();
+  }
+
+  /**
+   * A torn write may differ from its batch in a single bit. The log keeps such a batch as damage,
+   * but no replica repairs it here.
+   */
+  private void cutAtDamage(long timestampMs) throws IOException {
+    runAllDiskTasks();
+    PartitionLog damaged = log;
+    log = damaged.truncateTo(damaged.damage().ranges().get(0).startOffset(), timestampMs);
+    damaged.closeFiles();
   }
 
   /**

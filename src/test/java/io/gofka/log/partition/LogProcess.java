@@ -1,5 +1,7 @@
 package io.gofka.log.partition;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
@@ -13,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
 
@@ -27,7 +30,7 @@ final class LogProcess {
   final Deque<DiskTask> pending = new ArrayDeque<>();
   LogConfig config;
   PartitionLog log;
-  private boolean hasLostPower;
+  private OptionalLong syncedAtPowerFailure = OptionalLong.empty();
 
   LogProcess(LogConfig config, long timestampMs) {
     this.config = config;
@@ -103,28 +106,30 @@ final class LogProcess {
   void losePower(Random random) {
     pending.clear();
     disk.losePower(random);
-    hasLostPower = true;
+    syncedAtPowerFailure = OptionalLong.of(log.flushedOffset());
   }
 
   void open(long timestampMs) throws IOException {
     disk.createFolder("topic-0"); // Only existing folders are opened.
     log = LogRecovery.open(disk, "topic-0", PARTITION, config, timestampMs, 0);
-    if (hasLostPower && !log.damage().isEmpty()) {
-      cutAtDamage(timestampMs);
+    if (syncedAtPowerFailure.isPresent() && !log.damage().isEmpty()) {
+      cutTornBatch(timestampMs);
     }
-    hasLostPower = false;
+    syncedAtPowerFailure = OptionalLong.empty();
     log.onCommitted(log.logEndOffset()); // As if there were no other replica.
     takeDiskTasks();
   }
 
   /**
-   * A torn write may differ from its batch in a single bit. The log keeps such a batch as damage,
-   * but no replica repairs it here.
+   * A torn write may differ from its batch in a single bit. The log then keeps the batch until
+   * another replica repairs it. These tests have no repairs, so they count the batch as lost.
    */
-  private void cutAtDamage(long timestampMs) throws IOException {
+  private void cutTornBatch(long timestampMs) throws IOException {
+    long offset = log.damage().ranges().get(0).startOffset();
+    assertTrue(offset >= syncedAtPowerFailure.orElseThrow(), "a synced batch is damaged");
     runAllDiskTasks();
     PartitionLog damaged = log;
-    log = damaged.truncateTo(damaged.damage().ranges().get(0).startOffset(), timestampMs);
+    log = damaged.truncateTo(offset, timestampMs);
     damaged.closeFiles();
   }
 

@@ -64,7 +64,7 @@ class JsonRoundTripTest {
     }
   }
 
-  /** In JSON Schema, 1.0 equals 1. The library tells them apart in an array or object. */
+  /** In JSON Schema, 1.0 equals 1, and -0.0 equals 0. The library tells them apart if nested. */
   private static JsonNode spelledAlike(String json) throws IOException {
     return JACKSON.readTree(json.replaceAll("\\.0(?=[,\\]}]|$)", ""));
   }

@@ -8,20 +8,11 @@ package io.gofka.common;
  */
 public interface Clock {
   /** The system's clocks. */
-  Clock SYSTEM =
-      new Clock() {
-        @Override
-        public long nowMs() {
-          return System.nanoTime() / 1_000_000;
-        }
+  Clock SYSTEM = SystemClock.of(System::nanoTime);
 
-        @Override
-        public long timestampMs() {
-          return System.currentTimeMillis();
-        }
-      };
-
-  /** Monotonic milliseconds, for deadlines and durations. */
+  /**
+   * Monotonic milliseconds, for deadlines and durations. Never negative, so -1 can mean "never".
+   */
   long nowMs();
 
   /** Wall-clock time in ms since 1970, for what is stored or shown. */

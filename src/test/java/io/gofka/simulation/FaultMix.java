@@ -259,7 +259,7 @@ record FaultMix(
 
   NodeClock clock(World world) {
     double drift = maxDrift * (2 * world.random().nextDouble() - 1);
-    return new NodeClock(world.between(-1_000_000, 1_000_000_000), 1 + drift);
+    return new NodeClock(world.between(0, 1_001_000_000), 1 + drift);
   }
 
   RaftSettings settings(ReplicaKey self) {

@@ -8,7 +8,20 @@ package io.gofka.common;
  */
 public interface Clock {
   /** The system's clocks. */
-  Clock SYSTEM = SystemClock.of(System::nanoTime);
+  Clock SYSTEM =
+      new Clock() {
+        private final MonotonicTime time = MonotonicTime.of(System::nanoTime);
+
+        @Override
+        public long nowMs() {
+          return time.nowMs();
+        }
+
+        @Override
+        public long timestampMs() {
+          return System.currentTimeMillis();
+        }
+      };
 
   /**
    * Monotonic milliseconds, for deadlines and durations. Never negative, so -1 can mean "never".

@@ -7,17 +7,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SystemClockTest {
+class MonotonicTimeTest {
   @ParameterizedTest
   @ValueSource(longs = {Long.MIN_VALUE, -3_000_000, 0, 7_000_000_000L})
-  void monotonicTimeIsNeverNegativeAndKeepsDurations(long firstNanos) {
+  void isNeverNegativeAndKeepsDurations(long firstNanos) {
     var nanos = new AtomicLong(firstNanos);
-    Clock clock = SystemClock.of(nanos::get);
-    long firstMs = clock.nowMs();
+    MonotonicTime time = MonotonicTime.of(nanos::get);
+    long firstMs = time.nowMs();
 
     nanos.addAndGet(5_000_000);
 
-    assertTrue(firstMs >= 0, () -> "the clock begins at " + firstMs);
-    assertEquals(firstMs + 5, clock.nowMs());
+    assertTrue(firstMs >= 0, () -> "the time begins at " + firstMs);
+    assertEquals(firstMs + 5, time.nowMs());
   }
 }

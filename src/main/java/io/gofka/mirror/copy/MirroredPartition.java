@@ -32,8 +32,8 @@ import java.util.UUID;
  * <p>Fetches name the source's leader epoch, so the source refuses them after any election. After
  * each failure, and in each new instance, the last local batch is fetched again and compared before
  * anything is appended. If either cluster has removed that batch, mirroring continues without the
- * comparison, and a compacted topic is reported as unsure if the source may have had an election.
- * The local log is never truncated, because the source may no longer have its records.
+ * comparison, and a topic that the source compacts is reported as unsure if the source may have had
+ * an election. The local log is never truncated, because the source may no longer have its records.
  *
  * <p>The steps follow the topic's state: COPYING fetches and appends, ENDING ends and reports,
  * STOPPED and PROMOTED do nothing.
@@ -210,7 +210,7 @@ public final class MirroredPartition {
 
   /**
    * @param localStart records before it are only in the bucket
-   * @param last empty when the log has no local records, or ends with a filler
+   * @param last empty when the log has no records, or ends with a filler
    */
   public void onLocalLog(long start, long localStart, long end, Optional<BatchHeader> last) {
     inFlight = null;
@@ -384,9 +384,14 @@ public final class MirroredPartition {
     decided = isUnsure ? new ReportUnsure(append) : append;
   }
 
-  /** Whether compaction may hide that the source has lost local records in an election. */
+  /**
+   * Whether compaction may hide that the source has lost local records in an election. A removed
+   * last batch shows compaction also where the copy lacks the source's {@code cleanup.policy}.
+   */
   private boolean mayHaveDiverged() {
-    return isCompacted && leader.epoch() != comparedEpoch && source.logStartOffset() < logEndOffset;
+    return (isCompacted || uncomparedBatch.isPresent())
+        && leader.epoch() != comparedEpoch
+        && source.logStartOffset() < logEndOffset;
   }
 
   private void skipTo(long offset) {

@@ -68,7 +68,10 @@ final class Comparison {
   /** The settings that these have at the source. */
   private final Map<String, Map<String, String>> sourceSettings = new HashMap<>();
 
-  /** Those of them that have all of the source's partitions. */
+  /** The topics that the source compacts. A copy that is tiered lacks that policy. */
+  private final Set<String> compactedAtSource = new HashSet<>();
+
+  /** The confirmed topics that have all of the source's partitions. */
   private final Set<String> withAllPartitions = new HashSet<>();
 
   /** The topics that the steps create; the next round copies their offsets. */
@@ -165,6 +168,9 @@ final class Comparison {
             source -> {
               MirroredSettings wanted = settings(name, source);
               sourceSettings.put(name, wanted.overrides());
+              if (source.effective().getOrDefault("cleanup.policy", "").contains("compact")) {
+                compactedAtSource.add(name);
+              }
               Map<String, String> current = image.overrides(ConfigResource.topic(name));
               Map<String, String> set = new TreeMap<>(wanted.overrides());
               set.entrySet().removeIf(each -> each.getValue().equals(current.get(each.getKey())));
@@ -273,16 +279,17 @@ final class Comparison {
             Math.min(
                 before.get(TopicConfigs.DELETE_RETENTION_MS),
                 after.get(TopicConfigs.DELETE_RETENTION_MS)));
+    boolean sourceCompacts = compactedAtSource.contains(here.name());
     // Leaders have judged what they copied by the old settings.
     boolean expiresSooner =
-        after.compacts()
+        sourceCompacts
             && after.get(TopicConfigs.DELETE_RETENTION_MS)
                 < before.get(TopicConfigs.DELETE_RETENTION_MS);
     long allowedMs = expiresSooner ? after.get(TopicConfigs.DELETE_RETENTION_MS) : retentionMs;
     boolean isEmpty = isEmpty(here);
     long completeAtMs = isEmpty ? timestampMs : reportedCompleteAtMs(here);
     if (!isEmpty
-        && (before.compacts() || after.compacts())
+        && (before.compacts() || sourceCompacts)
         && timestampMs - mirrored.completeAtMs() > allowedMs) {
       // If only the new settings were stored, the next plan would have no reason for the mark.
       steps.removeIf(

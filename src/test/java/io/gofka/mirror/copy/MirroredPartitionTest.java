@@ -86,9 +86,10 @@ class MirroredPartitionTest {
   }
 
   @Test
-  void copyGoesOnWhenCompactionHasRemovedTheLastBatch() {
+  void removedLastBatchIsReportedAlsoIfTheCopyIsNotCompacted() {
     beginWith(batch(5, 9));
     fetched(9, 0, 21, batch(20, 20));
+    assertEquals(new ReportUnsure(new Append(10, batch(20, 20))), done());
     assertEquals(new Append(10, batch(20, 20)), next());
   }
 

@@ -321,6 +321,17 @@ class MirrorPlanTest {
   }
 
   @Test
+  void tieredCopyOfACompactedSourceBecomesUnsure() {
+    var features = BrokerBucket.addedTo(Features.supported(), "archive");
+    both.apply(Images.broker(1, features), Images.broker(2, features));
+    both.mirrored("t", 1, "remote.storage.enable=true");
+    both.apply(new TieredTopicRecord().topicId(both.id("t")).folder("f"));
+    both.atSource("t", 1, "cleanup.policy=compact", "delete.retention.ms=2000");
+    both.timestampMs += 2_001;
+    assertEquals(List.of(new Step.MarkUnsure("t", both.id("t"))), steps());
+  }
+
+  @Test
   void compactedTopicOfWhichNothingIsCopiedYetDoesNotBecomeUnsure() {
     both.mirrored("t", 1, COMPACTED);
     both.progress.put(both.partition("t", 0), new LocalView.Progress(0, OptionalLong.empty()));

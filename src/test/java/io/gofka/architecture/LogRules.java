@@ -106,7 +106,9 @@ final class LogRules {
                   "the field is a shard's address for other senders",
                   access ->
                       access.getTargetOwner().isEquivalentTo(LogAddresses.class)
-                          && !access.getName().matches("LOG_.*MIRROR.*|LOG_FIND_OFFSETS")));
+                          && !access
+                              .getName()
+                              .matches("LOG_.*MIRROR.*|LOG_FIND_OFFSETS|LOG_READ")));
 
   /** The verticle only connects the addresses. */
   @ArchTest

@@ -29,7 +29,12 @@ public record FindMirroredEnds(List<Query> queries) {
       long localStartOffset,
       long highWatermark,
       long logEndOffset,
-      Optional<BatchHeader> lastBatch) {}
+      Optional<BatchHeader> lastBatch) {
+    /** Whether the log has records, and all are only in the bucket. */
+    public boolean endsInTheBucket() {
+      return logStartOffset < logEndOffset && localStartOffset == logEndOffset;
+    }
+  }
 
   /** The fields by which a batch is compared with the source's. */
   public record BatchHeader(

@@ -3,12 +3,16 @@ package io.gofka.mirror.copy;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.common.Payload;
 import io.gofka.common.Principal;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.EndMirroring;
 import io.gofka.log.message.FindMirroredEnds;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MoveMirroredStarts;
+import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.MirrorImage;
@@ -25,12 +29,17 @@ import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
+import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +55,9 @@ final class LocalSteps {
 
   /** For each topic; the log names all. */
   private static final int MAX_ABORTED_KEPT = 1_000;
+
+  /** Apart from the ids of other readers. */
+  private static final AtomicLong READ_IDS = new AtomicLong(Long.MIN_VALUE / 4);
 
   /** What all attempts to end a topic's partitions have aborted. */
   final Map<UUID, List<AbortedMirrorTransaction>> abortedByTopic = new HashMap<>();
@@ -66,7 +78,7 @@ final class LocalSteps {
         PendingStep.ofKind(CopyStep.FindEnd.class, steps),
         pending -> new FindMirroredEnds.Query(pending.id(), pending.leaderEpoch()),
         FindMirroredEnds::new,
-        LocalSteps::onEndFound);
+        this::onEndFound);
     ask(
         LogAddresses.LOG_APPEND_MIRRORED,
         PendingStep.ofKind(Append.class, steps),
@@ -136,14 +148,62 @@ final class LocalSteps {
         pending.id(), pending.leaderEpoch(), move.logEndOffset(), move.logStartOffset());
   }
 
-  private static void onEndFound(PendingStep pending, FindMirroredEnds.End end) {
-    if (end.error() == ErrorCode.NONE) {
-      pending
-          .rules()
-          .onLocalLog(
-              end.logStartOffset(), end.localStartOffset(), end.logEndOffset(), end.lastBatch());
-    } else {
+  private void onEndFound(PendingStep pending, FindMirroredEnds.End end) {
+    Consumer<Optional<BatchHeader>> found =
+        last ->
+            pending
+                .rules()
+                .onLocalLog(end.logStartOffset(), end.localStartOffset(), end.logEndOffset(), last);
+    if (end.error() != ErrorCode.NONE) {
       finish(pending, end.error());
+    } else if (end.endsInTheBucket()) {
+      readFromBucket(pending, end.logEndOffset() - 1, found);
+    } else {
+      found.accept(end.lastBatch());
+    }
+  }
+
+  /** Only the last batch can show that the source has lost records, so the copy waits for it. */
+  private void readFromBucket(
+      PendingStep pending, long offset, Consumer<Optional<BatchHeader>> found) {
+    var batch = new ReadRecords.PartitionRead(pending.id(), offset, 1, pending.leaderEpoch(), -1);
+    loop.ask(
+        LogAddresses.LOG_READ.at(broker.shards().of(pending.id())),
+        new ReadRecords(
+            READ_IDS.incrementAndGet(),
+            List.of(batch),
+            0,
+            1,
+            ReadRecords.BUCKET_WAIT_MS,
+            ReadRecords.IsolationLevel.READ_UNCOMMITTED,
+            ReadRecords.Form.BUFFER),
+        results -> {
+          onRead(pending, results.get(0), found);
+          onAnswered.run();
+        },
+        cause -> {
+          pending.fail(cause);
+          onAnswered.run();
+        });
+  }
+
+  private static void onRead(
+      PendingStep pending, ReadResult read, Consumer<Optional<BatchHeader>> found) {
+    Payload records = read.records();
+    try {
+      if (read.error() != ErrorCode.NONE && read.error() != ErrorCode.KAFKA_STORAGE_ERROR) {
+        finish(pending, read.error());
+      } else if (records.size() == 0) {
+        pending.fail(
+            "The last batch of %s can't be read from the bucket. Run `gofka tiered %s`."
+                .formatted(pending.atSource(), pending.id().topic()));
+      } else {
+        ByteBuf bytes = (ByteBuf) records.part();
+        var last = new RecordBatch(bytes, bytes.readerIndex());
+        found.accept(Filler.is(last) ? Optional.empty() : Optional.of(BatchHeader.of(last)));
+      }
+    } finally {
+      records.release();
     }
   }
 

@@ -9,6 +9,10 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.S3Server;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -95,6 +99,41 @@ class TieredMirrorIT {
       List<Side.Seen> all = both.target.read("orders", "read_committed");
       assertEquals(copied, all.subList(0, 20));
       assertEquals(40, all.size());
+    }
+  }
+
+  @Test
+  void lastBatchThatIsOnlyInTheBucketShowsThatTheSourceHasLostRecords() throws Exception {
+    Broker kafka = ApacheKafkaProcess.withLocalTieredStorage(MirrorFixture.SOURCE);
+    var target = MirrorFixture.TARGET.with(CHECK_MS, "200").with("log.local.retention.ms", "1");
+    try (S3Server server = S3Server.seaweedFs();
+        var both = new MirrorFixture(new Side(kafka), new Side(server.node(target)))) {
+      both.source.createTopic("orders", 1, Map.of("remote.storage.enable", "true"));
+      both.source.send(Map.of(), "orders", 3);
+      Path segment = Side.firstSegment(kafka, "orders-0");
+      long firstBatchBytes = Files.size(segment);
+      both.source.send(Map.of(), "orders", 2);
+      both.create("old");
+      List<Side.Seen> copied = both.awaitSame("orders");
+      both.target.set("orders", "gofka.remote.upload.ms", "1");
+      awaitOffset(both.target, OffsetSpec.earliestLocal(), copied.size());
+
+      Broker gofka = both.target.nodes().get(0);
+      Await.until(
+          "the copy's segment is deleted",
+          () -> !Files.exists(Side.firstSegment(gofka, "orders-0")));
+      gofka.kill();
+      kafka.kill();
+      try (var log = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+        log.truncate(firstBatchBytes);
+      }
+      kafka.start();
+      both.source.send(Map.of(), "orders", 2);
+      both.source.send(Map.of(), "orders", 2);
+      gofka.start();
+
+      both.awaitStatus("old", "At offset 4 of partition 0, the source has another batch");
+      assertEquals(copied, both.target.read("orders", "read_uncommitted"));
     }
   }
 

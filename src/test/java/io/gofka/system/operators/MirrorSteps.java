@@ -29,6 +29,12 @@ final class MirrorSteps {
   private final Site source;
   private final WriteSteps writes;
 
+  /** A copy that is tiered stays tiered, whatever the source does. */
+  private boolean isCopyTiered;
+
+  /** Whether the copy may have moved records to the bucket while the source was not tiered. */
+  private boolean wasTieredOnlyInCopy;
+
   MirrorSteps(Deployment deployment, WriteSteps writes) {
     this.deployment = deployment;
     this.main = deployment.main;
@@ -51,6 +57,8 @@ final class MirrorSteps {
   }
 
   private void awaitTopic() throws Exception {
+    isCopyTiered = false;
+    wasTieredOnlyInCopy = false;
     awaitSettings(topic(), topic().settings());
     main.alter(Site.topic(TOPIC), Map.of("gofka.remote.upload.ms", "1"));
   }
@@ -60,12 +68,22 @@ final class MirrorSteps {
     awaitTopic();
   }
 
-  /** Waits until the topic's copy, if it has one, cleans up as the source does. */
+  /** Waits until the topic's copy, if it has one, follows the source's settings. */
   void awaitSettings(TopicModel topic, TopicSettings settings) {
     if (deployment.isMirrored(topic.name)) {
-      await("the settings " + settings, () -> main.settings(TOPIC).cleansLike(settings));
+      isCopyTiered |= settings.isTiered();
+      wasTieredOnlyInCopy |= isTieredOnlyInCopy(settings);
+      await("the settings " + settings, () -> follows(main.settings(TOPIC), settings));
       main.awaitMetadata();
     }
+  }
+
+  private boolean follows(TopicSettings copy, TopicSettings atSource) {
+    return isTieredOnlyInCopy(atSource) ? copy.isTieredCopyOf(atSource) : copy.cleansLike(atSource);
+  }
+
+  private boolean isTieredOnlyInCopy(TopicSettings atSource) {
+    return isCopyTiered && !atSource.isTiered();
   }
 
   private void await(String what, Callable<Boolean> condition) {
@@ -128,9 +146,12 @@ final class MirrorSteps {
     main.awaitMetadata();
     deployment.mirror = Deployment.MirrorState.PROMOTED;
     TopicSettings settings = main.settings(TOPIC);
-    Violation.unless(
-        settings.cleansLike(topic().settings()), Rule.WRONG_ANSWER, "promoted with " + settings);
+    TopicSettings atSource = topic().settings();
+    Violation.unless(follows(settings, atSource), Rule.WRONG_ANSWER, "promoted with " + settings);
     topic().onConfigured(settings);
+    if (wasTieredOnlyInCopy) {
+      topic().onReplicaAdded();
+    }
     new TopicCheck(main, topic()).run();
     return true;
   }

@@ -70,6 +70,12 @@ class OperatorsIT {
     return replay("src/test/resources/io/gofka/system/operators/backup-after-rollback.txt");
   }
 
+  @TestFactory
+  @InLongRuns
+  DynamicTest copyStaysTieredWhenTheSourceTurnsTieringOff() {
+    return replay("src/test/resources/io/gofka/system/operators/source-ends-tiering.txt");
+  }
+
   private DynamicTest replay(String file) {
     return DynamicTest.dynamicTest(
         file, () -> check(file, Scenario.parse(Files.readString(Path.of(file)))));

@@ -72,6 +72,17 @@ record TopicSettings(Map<String, String> values) {
         && number("min.compaction.lag.ms") == other.number("min.compaction.lag.ms");
   }
 
+  /** Whether these settings follow a source that has turned tiered storage off. */
+  boolean isTieredCopyOf(TopicSettings source) {
+    String switchesOff = "remote.log.delete.on.disable";
+    return isTiered()
+        && is(switchesOff) == source.is(switchesOff)
+        && !compacts()
+        && (source.compacts()
+            ? !deletes()
+            : deletes() == source.deletes() && retention().equals(source.retention()));
+  }
+
   long number(String name) {
     return Long.parseLong(values.get(name));
   }

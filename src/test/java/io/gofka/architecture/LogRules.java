@@ -94,7 +94,7 @@ final class LogRules {
           .dependOnClassesThat()
           .haveNameMatching("io\\.gofka\\.metadata\\.image\\.Mirror.*");
 
-  /** A mirror may also ask for offsets, as any client does. */
+  /** A mirror may also ask for offsets and read, as any client does. */
   @ArchTest
   static final ArchRule MIRRORS_USE_ONLY_THEIR_OWN_ADDRESSES_OF_A_SHARD =
       noClasses()

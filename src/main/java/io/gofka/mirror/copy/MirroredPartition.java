@@ -210,7 +210,8 @@ public final class MirroredPartition {
 
   /**
    * @param localStart records before it are only in the bucket
-   * @param last empty when the log has no records, or ends with a filler
+   * @param last empty when the log has no records, ends with a filler, or has offsets but no batch
+   *     on the local disk
    */
   public void onLocalLog(long start, long localStart, long end, Optional<BatchHeader> last) {
     inFlight = null;
@@ -236,11 +237,21 @@ public final class MirroredPartition {
     }
   }
 
-  /** The source's metadata lacks the topic or this partition. */
+  /**
+   * One broker of the source lacks the topic or this partition. That broker's metadata may be old,
+   * so the step is repeated until the mirror's manager has asked every broker, or a backup gives
+   * up. A topic without an id stops here, because a later topic of the same name could pass for it.
+   */
   public void onTopicMissing(long nowMs) {
-    if (takeSourceStep()) {
-      suspect(
-          StopReason.DELETED, "The source lacks the topic, or its partition " + index + ".", nowMs);
+    if (!takeSourceStep()) {
+      return;
+    }
+    String cause = "The source lacks the topic, or its partition " + index + ".";
+    if (sourceTopicId.equals(Uuids.ZERO)) {
+      suspect(StopReason.DELETED, cause, nowMs);
+    } else {
+      suspicion = null;
+      retry(cause, nowMs);
     }
   }
 
@@ -386,10 +397,12 @@ public final class MirroredPartition {
 
   /**
    * Whether compaction may hide that the source has lost local records in an election. A removed
-   * last batch shows compaction also where the copy lacks the source's {@code cleanup.policy}.
+   * last batch shows compaction also where the copy lacks the source's {@code cleanup.policy}. So
+   * does a tiered log that has offsets but no batch on the local disk.
    */
   private boolean mayHaveDiverged() {
-    return (isCompacted || uncomparedBatch.isPresent())
+    boolean isOnlyAGap = lastBatch.isEmpty() && logStartOffset < localStartOffset;
+    return (isCompacted || uncomparedBatch.isPresent() || isOnlyAGap)
         && leader.epoch() != comparedEpoch
         && source.logStartOffset() < logEndOffset;
   }

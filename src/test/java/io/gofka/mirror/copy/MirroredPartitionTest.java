@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.Uuids;
 import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
@@ -36,7 +37,7 @@ class MirroredPartitionTest {
   private static final UUID TOPIC = new UUID(1, 1);
   private static final SourceLeader LEADER = new SourceLeader(1, 7, TOPIC);
 
-  private final MirroredPartition partition = new MirroredPartition(3, TOPIC);
+  private MirroredPartition partition = new MirroredPartition(3, TOPIC);
   private long nowMs;
 
   @Test
@@ -113,6 +114,15 @@ class MirroredPartitionTest {
     beginWith(batch(5, 9));
     fetched(9, 0, 21, batch(20, 20));
     assertEquals(new ReportUnsure(new Append(10, batch(20, 20))), next());
+  }
+
+  @Test
+  void newLeaderReportsThatAGapHidesItsLastBatchInTheBucket() {
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(0, 10, 50, Optional.empty());
+    find(LEADER);
+    fetched(50, 0, 60, batch(50, 59));
+    assertEquals(new ReportUnsure(new Append(50, batch(50, 59))), next());
   }
 
   @Test
@@ -243,7 +253,30 @@ class MirroredPartitionTest {
   }
 
   @Test
-  void missingTopicStopsOnlyIfTheSourceKeepsSayingSo() {
+  void topicWithAnIdGoesOnAfterABrokerOfTheSourceHasLongDeniedIt() {
+    next();
+    partition.onLocalLog(0, 0, 0, Optional.empty());
+    missing();
+    nowMs += 100 * CONFIRM_MS;
+    missing();
+    find(LEADER);
+    assertEquals(new Fetch(LEADER, 0), next());
+  }
+
+  @Test
+  void shortLogIsSuspectedAnewAfterTheTopicWasMissing() {
+    beginWith(batch(5, 9));
+    outOfRange(9, 0, 3);
+    missing();
+    nowMs += CONFIRM_MS;
+    find(LEADER);
+    outOfRange(9, 0, 3);
+    assertEquals(new FindLeader(), next());
+  }
+
+  @Test
+  void missingTopicWithoutAnIdStopsOnlyIfTheSourceKeepsSayingSo() {
+    partition = new MirroredPartition(3, Uuids.ZERO);
     next();
     partition.onLocalLog(0, 0, 0, Optional.empty());
     missing();

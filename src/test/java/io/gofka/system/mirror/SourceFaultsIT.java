@@ -264,7 +264,7 @@ class SourceFaultsIT {
     try (Broker other =
         new GofkaProcess(SOURCE.with("listeners", "PLAINTEXT://" + kafka.bootstrap()))) {
       other.start();
-      // Past the time after which a missing topic counts as deleted.
+      // Past the time after which a suspicion stops a topic.
       both.awaitStatus(
           "old",
           "behind as of ([2-5]\\d s|\\d+ min)",

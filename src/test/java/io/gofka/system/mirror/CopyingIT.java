@@ -44,6 +44,10 @@ class CopyingIT {
           .with("log.retention.ms", "-1")
           .with("log.message.timestamp.after.max.ms", "" + Long.MAX_VALUE)
           .with("log.cleaner.backoff.ms", "100")
+          // Kafka's default takes a quarter of the heap that the large batch needs.
+          .with("log.cleaner.dedupe.buffer.size", "8388608")
+          // The leader must not move, because another replica may not have compacted yet.
+          .with("auto.leader.rebalance.enable", "false")
           .with("transaction.state.log.num.partitions", "1");
   private static final BrokerSettings TARGET =
       MirrorFixture.TARGET.with("log.retention.check.interval.ms", "100");
@@ -147,22 +151,28 @@ class CopyingIT {
     assertEquals(3, both.awaitSame("times").size());
   }
 
-  /** The command waits 10 s for its summary. On a slow machine, the status has the same counts. */
+  /**
+   * The command waits 10 s for the mirror's first round, which leaves out a broker that is late. On
+   * a slow machine, the status of a later round has the counts.
+   */
   private void assertSummary(String created) {
-    if (!created.contains("have not read the source within")) {
+    if (!created.contains("have not read the source within")
+        && !created.contains("groups can't be read")) {
       assertTrue(created.contains("4 topics (8 partitions) and the offsets of 1 group"), created);
       return;
     }
-    both.awaitStatus("old", "group offsets copied");
+    Await.slowlyUntil(
+        () -> "the status has the source's counts:\n" + both.run("old").all(),
+        () -> topicsPartitionsAndGroups().equals(List.of(4, 8, 1)));
+  }
+
+  private List<Integer> topicsPartitionsAndGroups() {
     JsonObject status =
-        new JsonObject(both.mirror("old", "--json")).getJsonArray("mirrors").getJsonObject(0);
+        new JsonObject(both.run("old", "--json").out()).getJsonArray("mirrors").getJsonObject(0);
     List<JsonObject> topics =
         status.getJsonArray("topics").stream().map(JsonObject.class::cast).toList();
     int partitions = topics.stream().mapToInt(topic -> topic.getInteger("partitions")).sum();
-    assertEquals(
-        List.of(4, 8, 1),
-        List.of(topics.size(), partitions, status.getInteger("groups")),
-        status::encode);
+    return List.of(topics.size(), partitions, status.getInteger("groups"));
   }
 
   /** For each partition, 4 records that are aborted and 3 that are committed. */

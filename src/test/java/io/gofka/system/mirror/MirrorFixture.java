@@ -34,6 +34,7 @@ final class MirrorFixture implements AutoCloseable {
     this.target = target;
     List<Broker> all = Stream.concat(target.nodes().stream(), source.nodes().stream()).toList();
     try {
+      all.forEach(Broker::prepare);
       all.forEach(Broker::launch);
       all.forEach(Broker::awaitReady);
     } catch (RuntimeException | AssertionError notStarted) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Asks the coordinators of groups. */
 public final class GroupCalls {
-  private static final String OFFSETS_TOPIC = "__consumer_offsets";
+  static final String OFFSETS_TOPIC = "__consumer_offsets";
 
   private final AdminCalls calls;
 
@@ -95,7 +95,7 @@ public final class GroupCalls {
    * Empty if the topic doesn't exist or the user may not see it. To ask for the topic by its name
    * could leave a refusal in the audit log.
    */
-  private Future<List<PartitionLayout>> offsetsPartitions() {
+  Future<List<PartitionLayout>> offsetsPartitions() {
     return calls
         .cluster()
         .allTopics()

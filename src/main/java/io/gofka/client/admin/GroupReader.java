@@ -221,9 +221,6 @@ public final class GroupReader {
                 fromCoordinators(
                     any -> true,
                     more,
-                    (group, refusal) -> {
-                      throw refusal;
-                    },
                     (brokerId, failure) -> {
                       Fault.of(failure).ifPresent(missing);
                       return Fault.of(failure).isPresent();
@@ -231,7 +228,7 @@ public final class GroupReader {
   }
 
   /**
-   * Groups that move to another coordinator meanwhile are found by the next attempt.
+   * May lack a group that moves to another coordinator meanwhile.
    *
    * @param wanted tells which of the listed groups are described
    * @param more gets the id of each broker and its groups, and may ask it more about them
@@ -239,41 +236,67 @@ public final class GroupReader {
   <T> Future<List<T>> fromCoordinators(
       Predicate<ListedGroup> wanted,
       BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more) {
-    return fromCoordinators(
-        wanted,
-        more,
+    return fromCoordinators(wanted, more, (brokerId, failure) -> false);
+  }
+
+  private <T> Future<List<T>> fromCoordinators(
+      Predicate<ListedGroup> wanted,
+      BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more,
+      BiPredicate<Integer, Throwable> skips) {
+    BiConsumer<String, ApiException> onRefused =
         (group, refusal) -> {
           throw refusal;
-        },
-        (brokerId, failure) -> false);
+        };
+    return calls.repeat(
+        ApiKey.LIST_GROUPS,
+        () -> fromBrokers(id -> coordinatedBy(id, wanted, onRefused, more), skips));
   }
 
   /**
+   * As {@link #fromCoordinators}, and checks that no partition of {@code __consumer_offsets} is
+   * left out. The check needs Describe on that topic.
+   *
    * @param onRefused gets the groups that another attempt wouldn't describe either
-   * @param skips whether to go on without the groups of a broker that has failed
+   * @param skips whether to go on without the groups of a broker that has failed, or of a partition
+   *     that {@link CoordinatorCoverage} misses
    */
-  <T> Future<List<T>> fromCoordinators(
+  <T> Future<List<T>> fromAllCoordinators(
       Predicate<ListedGroup> wanted,
       BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more,
       BiConsumer<String, ApiException> onRefused,
       BiPredicate<Integer, Throwable> skips) {
+    Function<CoordinatorCoverage, Future<List<T>>> attempt =
+        coverage ->
+            fromBrokers(
+                    id -> coverage.list(id, () -> coordinatedBy(id, wanted, onRefused, more)),
+                    skips)
+                .map(
+                    found -> {
+                      coverage.requireAll(skips);
+                      return found;
+                    });
+    return calls.repeat(
+        ApiKey.LIST_GROUPS,
+        () ->
+            groups
+                .offsetsPartitions()
+                .map(partitions -> new CoordinatorCoverage(calls, partitions))
+                .compose(attempt));
+  }
+
+  private <T> Future<List<T>> fromBrokers(
+      Function<Integer, Future<List<T>>> ask, BiPredicate<Integer, Throwable> skips) {
     Function<Integer, Future<List<T>>> ofBroker =
         id ->
-            coordinatedBy(id, wanted, onRefused)
-                .compose(found -> more.apply(id, found))
+            ask.apply(id)
                 .recover(
                     cause ->
                         skips.test(id, cause)
                             ? Future.succeededFuture(List.of())
                             : Future.failedFuture(cause));
-    return calls.repeat(
-        ApiKey.LIST_GROUPS,
-        () ->
-            calls
-                .brokers()
-                .compose(
-                    brokers ->
-                        all(brokers.stream().map(it -> ofBroker.apply(it.nodeId())).toList())));
+    return calls
+        .brokers()
+        .compose(brokers -> all(brokers.stream().map(it -> ofBroker.apply(it.nodeId())).toList()));
   }
 
   private static <T> Future<List<T>> all(List<Future<List<T>>> parts) {
@@ -286,8 +309,11 @@ public final class GroupReader {
             });
   }
 
-  private Future<List<GroupDetails>> coordinatedBy(
-      int brokerId, Predicate<ListedGroup> wanted, BiConsumer<String, ApiException> onRefused) {
+  private <T> Future<List<T>> coordinatedBy(
+      int brokerId,
+      Predicate<ListedGroup> wanted,
+      BiConsumer<String, ApiException> onRefused,
+      BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more) {
     return calls
         .send(brokerId, listCall())
         .compose(
@@ -306,7 +332,8 @@ public final class GroupReader {
                 }
               }
               return all(parts);
-            });
+            })
+        .compose(found -> more.apply(brokerId, found));
   }
 
   private static boolean isOf(GroupDetails.Type type, ListedGroup group) {

@@ -67,7 +67,7 @@ public final class ProgressReader {
       BiPredicate<Integer, Throwable> skips) {
     String share = GroupDetails.Type.SHARE.name();
     return groups
-        .<Listed>fromCoordinators(
+        .<Listed>fromAllCoordinators(
             group -> !group.groupType().equalsIgnoreCase(share) && names.test(group.groupId()),
             (brokerId, listed) -> of(brokerId, listed, stable),
             onRefused,

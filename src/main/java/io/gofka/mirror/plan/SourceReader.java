@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -75,18 +76,38 @@ public final class SourceReader {
         copied.add(new Copied(here.name(), topic.sourceTopicId(), here.partitions().size()));
       }
     }
-    return read(copied, image, stable);
+    return read(copied, image, sourceGroups(stable, cause -> false));
   }
 
-  /** For a copy outside a cluster. Earlier topics that the patterns don't select are left out. */
+  /**
+   * For a copy outside a cluster. Earlier topics that the patterns don't select are left out. Waits
+   * for coordinators that move, since the next round may be hours away.
+   */
   public Uni<Listing<SourceView>> read(List<Copied> earlier) {
     return read(
         earlier.stream().filter(it -> selection.hasTopic(it.name)).toList(),
         ClusterImage.EMPTY,
-        false);
+        settledGroups());
   }
 
-  private Uni<Listing<SourceView>> read(List<Copied> copied, ClusterImage image, boolean stable) {
+  /** The second reading keeps the other brokers' groups if the wait is in vain. */
+  private Uni<Listing<Map<String, GroupView>>> settledGroups() {
+    return sourceGroups(false, SourceReader::isCoordinatorMoving)
+        .chain(
+            first ->
+                first.failure().isEmpty()
+                    ? Uni.createFrom().item(first)
+                    : sourceGroups(false, cause -> false));
+  }
+
+  private static boolean isCoordinatorMoving(Throwable cause) {
+    return cause instanceof ApiException refusal
+        && (refusal.errorCode() == ErrorCode.NOT_COORDINATOR
+            || refusal.errorCode() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+  }
+
+  private Uni<Listing<SourceView>> read(
+      List<Copied> copied, ClusterImage image, Uni<Listing<Map<String, GroupView>>> groups) {
     Uni<Listing<List<Acl>>> acls =
         mirror.acls()
             ? listing(source.acls().list().map(SourceReader::copied))
@@ -95,7 +116,7 @@ public final class SourceReader {
     return listing(
         source
             .connect()
-            .chain(() -> Uni.combine().all().unis(sourceGroups(stable), acls).asTuple())
+            .chain(() -> Uni.combine().all().unis(groups, acls).asTuple())
             .chain(first -> view(first.getItem1(), first.getItem2(), copied, image)));
   }
 
@@ -113,11 +134,7 @@ public final class SourceReader {
                     .map(
                         it ->
                             new SourceView(
-                                listed.clusterId(),
-                                it,
-                                checked(groups, listed),
-                                acls,
-                                leftOut(listed, image))));
+                                listed.clusterId(), it, groups, acls, leftOut(listed, image))));
   }
 
   private List<String> leftOut(TopicListing listed, ClusterImage image) {
@@ -127,22 +144,20 @@ public final class SourceReader {
         .toList();
   }
 
-  /** No broker lists the groups of an offline partition, and none reports an error. */
-  private static <T> Listing<T> checked(Listing<T> groups, TopicListing listed) {
-    return Stream.ofNullable(listed.topics().get(TopicImage.CONSUMER_OFFSETS))
-        .flatMap(topic -> topic.partitions().stream())
-        .filter(it -> !it.hasLeader() && groups.failure().isEmpty())
-        .findFirst()
-        .map(it -> new Listing<>(groups.value(), it.partition() + " has no leader"))
-        .orElse(groups);
-  }
-
-  /** A broker that fails is left to the next round, so that it holds up only its own groups. */
-  private Uni<Listing<Map<String, GroupView>>> sourceGroups(boolean stable) {
+  /**
+   * A broker that fails is left to the next round, so that it holds up only its own groups.
+   *
+   * @param isAwaited tells the failures after which all brokers are asked again
+   */
+  private Uni<Listing<Map<String, GroupView>>> sourceGroups(
+      boolean stable, Predicate<Throwable> isAwaited) {
     Set<String> failures = new TreeSet<>();
     BiPredicate<Integer, Throwable> skips =
         (broker, cause) -> {
-          failures.add("broker " + broker + ": " + cause.getMessage());
+          if (isAwaited.test(cause)) {
+            return false;
+          }
+          failures.add((broker < 0 ? "" : "broker " + broker + ": ") + cause.getMessage());
           return true;
         };
     return groups(source, stable, skips)
@@ -150,9 +165,12 @@ public final class SourceReader {
             it -> failures.isEmpty() ? it : new Listing<>(it.value(), String.join("; ", failures)));
   }
 
-  /** All groups of this cluster that the mirror selects, or a failure. */
+  /**
+   * All groups of this cluster that the mirror selects, or a failure. Groups without a coordinator
+   * are left out: they take no commit either.
+   */
   public Uni<Listing<Map<String, GroupView>>> localGroups(Tools own) {
-    return groups(own, false, (broker, cause) -> false);
+    return groups(own, false, (broker, cause) -> broker < 0);
   }
 
   private Uni<Listing<Map<String, GroupView>>> groups(

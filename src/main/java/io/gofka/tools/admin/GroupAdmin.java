@@ -102,7 +102,8 @@ public final class GroupAdmin {
    *
    * @param stable whether offsets can be {@link GroupWithOffsets#PENDING}
    * @param onRefused gets the groups that can't be described, on the client's event loop
-   * @param skips whether to go on without the groups of a broker that has failed; on that loop
+   * @param skips whether to go on without the groups of a broker that has failed, or whose
+   *     coordinator moves; on that loop. The broker is -1 for groups that have no coordinator.
    */
   public Uni<List<GroupWithOffsets>> listWithOffsets(
       Predicate<String> names,

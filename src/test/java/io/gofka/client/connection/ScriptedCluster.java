@@ -107,6 +107,7 @@ public final class ScriptedCluster {
   private final SortedMap<String, Topic> topics = new TreeMap<>();
   private final Map<ApiKey, Versions> offered = new EnumMap<>(ApiKey.class);
   private final Set<Integer> sendingAway = new HashSet<>();
+  private final Set<Integer> withholdingLeaders = new HashSet<>();
   private final Set<Integer> silent = new HashSet<>();
   private final Set<Integer> fenced = new HashSet<>();
   private final Set<Integer> addedReplicas = new HashSet<>();
@@ -191,6 +192,11 @@ public final class ScriptedCluster {
   /** From now on, the node tells clients that ask for metadata to go elsewhere. */
   public synchronized void sendAway(int nodeId) {
     sendingAway.add(nodeId);
+  }
+
+  /** From now on, the node's metadata has LISTENER_NOT_FOUND in place of each leader. */
+  public synchronized void withholdLeaders(int nodeId) {
+    withholdingLeaders.add(nodeId);
   }
 
   public synchronized void controller(int nodeId) {
@@ -310,6 +316,11 @@ public final class ScriptedCluster {
       topics.keySet().forEach(name -> response.topics().add(topic(name, version)));
     } else {
       request.topics().forEach(topic -> response.topics().add(topic(topic.name(), version)));
+    }
+    if (withholdingLeaders.contains(nodeId)) {
+      response.topics().stream()
+          .flatMap(topic -> topic.partitions().stream())
+          .forEach(it -> it.leaderId(-1).errorCode(ErrorCode.LISTENER_NOT_FOUND.code()));
     }
     return response;
   }

@@ -25,7 +25,10 @@ import io.gofka.tools.admin.Tools;
 import io.vertx.core.Vertx;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class ScriptedSourceTest {
   private final Vertx vertx = Vertx.vertx();
   private final TwoClusters both = new TwoClusters("scripted");
+  private final Queue<Supplier<ListGroupsResponse>> listsOfSecond = new ConcurrentLinkedQueue<>();
   private volatile ErrorCode ofSecond = ErrorCode.NONE;
   private ScriptedCluster nodes;
   private Gofka source;
@@ -54,10 +58,14 @@ class ScriptedSourceTest {
   private ApiMessage answer(int nodeId, Asked asked) {
     String group = "g" + nodeId;
     return switch (asked.key()) {
-      case LIST_GROUPS ->
-          new ListGroupsResponse()
-              .errorCode((nodeId == 2 ? ofSecond : ErrorCode.NONE).code())
-              .groups(List.of(new ListedGroup().groupId(group)));
+      case LIST_GROUPS -> {
+        Supplier<ListGroupsResponse> scripted = nodeId == 2 ? listsOfSecond.poll() : null;
+        yield scripted != null
+            ? scripted.get()
+            : new ListGroupsResponse()
+                .errorCode((nodeId == 2 ? ofSecond : ErrorCode.NONE).code())
+                .groups(List.of(new ListedGroup().groupId(group)));
+      }
       case DESCRIBE_GROUPS ->
           new DescribeGroupsResponse()
               .groups(List.of(new DescribedGroup().groupId(group).groupState("Empty")));
@@ -125,6 +133,69 @@ class ScriptedSourceTest {
     nodes.stop(2);
     nodes.lead(new TopicPartition(TopicImage.CONSUMER_OFFSETS, 1), -1);
     assertOnlyTheFirstGroupIsRead("__consumer_offsets-1 has no leader");
+  }
+
+  @Test
+  void groupsWhoseCoordinatorMovesWhileTheyAreListedAreNotTakenForAbsent() {
+    listsOfSecond.add(this::listBetweenTwoElections);
+    assertOnlyTheFirstGroupIsRead("broker 2: the coordinator of __consumer_offsets-1 is moving");
+  }
+
+  @Test
+  void backupWaitsForACoordinatorThatMoves() {
+    listsOfSecond.add(this::listBetweenTwoElections);
+    assertBackupReadsBothGroups();
+  }
+
+  @Test
+  void backupWaitsForACoordinatorThatLoads() {
+    listsOfSecond.add(
+        () -> new ListGroupsResponse().errorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()));
+    assertBackupReadsBothGroups();
+  }
+
+  @Test
+  void backupReadsAgainAfterABrokerHasFailed() {
+    listsOfSecond.add(
+        () -> new ListGroupsResponse().errorCode(ErrorCode.COORDINATOR_NOT_AVAILABLE.code()));
+    assertBackupReadsBothGroups();
+  }
+
+  @Test
+  void localGroupWhoseCoordinatorMovesIsNotTakenForAbsent() {
+    listsOfSecond.add(this::listBetweenTwoElections);
+    assertBothGroupsAreLocal();
+  }
+
+  /** Gofka 0.3.0 answers the mirror of its own cluster in this way. */
+  @Test
+  void localGroupsAreReadFromABrokerThatWithholdsLeaders() {
+    nodes.withholdLeaders(2);
+    assertBothGroupsAreLocal();
+  }
+
+  private void assertBothGroupsAreLocal() {
+    Tools own = Tools.of(source);
+    var groups = new SourceReader(own, both.mirror()).localGroups(own).await().atMost(LIMIT);
+
+    assertEquals("", groups.failure());
+    assertEquals(Set.of("g1", "g2"), groups.value().orElseThrow().keySet());
+  }
+
+  /** The broker leads before and after its answer, but not when it lists its groups. */
+  private ListGroupsResponse listBetweenTwoElections() {
+    var partition = new TopicPartition(TopicImage.CONSUMER_OFFSETS, 1);
+    nodes.lead(partition, 1);
+    nodes.lead(partition, 2);
+    return new ListGroupsResponse();
+  }
+
+  private void assertBackupReadsBothGroups() {
+    var reader = new SourceReader(Tools.of(source), both.mirror());
+    var groups = reader.read(List.of()).await().atMost(LIMIT).value().orElseThrow().groups();
+
+    assertEquals("", groups.failure());
+    assertEquals(Set.of("g1", "g2"), groups.value().orElseThrow().keySet());
   }
 
   private void assertOnlyTheFirstGroupIsRead(String cause) {

@@ -1,6 +1,7 @@
 package io.gofka.broker.api.topic;
 
 import io.gofka.broker.api.RequestContext.Connection;
+import io.gofka.broker.api.cluster.ClientEndpoint;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -73,8 +74,9 @@ final class PartitionMetadata {
     if (leader.isEmpty() || leader.get().fenced()) {
       return Optional.of(ErrorCode.LEADER_NOT_AVAILABLE);
     }
-    if (leader.get().endpoints().stream()
-        .noneMatch(endpoint -> endpoint.listener().equals(connection.listener()))) {
+    if (!connection.listener().equals(ClientEndpoint.NO_LISTENER)
+        && leader.get().endpoints().stream()
+            .noneMatch(endpoint -> endpoint.listener().equals(connection.listener()))) {
       return Optional.of(
           version < FIRST_WITH_LISTENER_NOT_FOUND
               ? ErrorCode.LEADER_NOT_AVAILABLE

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.AdminBroker;
+import io.gofka.broker.api.RequestContext.Connection;
+import io.gofka.broker.api.cluster.ClientEndpoint;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.BrokerImage;
@@ -202,6 +204,15 @@ class MetadataHandlerTest {
     assertEquals(ErrorCode.LEADER_NOT_AVAILABLE.code(), describe(topic, 1, image, 13).errorCode());
     assertEquals(List.of(3), describe(topic, 0, image, 13).offlineReplicas());
     assertEquals(-1, describe(topic, 0, image, 13).leaderId());
+
+    Connection relayed =
+        new Connection(
+            Connection.RELAYED_ID,
+            ClientEndpoint.NO_LISTENER,
+            AdminBroker.CONNECTION.local(),
+            AdminBroker.CONNECTION.remote());
+    assertEquals(2, PartitionMetadata.describe(topic, 0, image, relayed, (short) 13).leaderId());
+    assertEquals(-1, PartitionMetadata.describe(topic, 1, image, relayed, (short) 13).leaderId());
   }
 
   private static MetadataResponse.MetadataResponsePartition describe(

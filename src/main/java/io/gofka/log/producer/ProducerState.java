@@ -250,6 +250,8 @@ public final class ProducerState {
     Optional<AbortedTransaction> aborted = Optional.empty();
     if (Filler.is(batch)) {
       forgetAll();
+    } else if (batch.isControl() && batch.recordsCount() == 0) {
+      enterEmptiedMarker(batch, timestampMs);
     } else if (batch.isControl()) {
       aborted = EndTxnMarker.in(batch).flatMap(marker -> ended(batch, marker, timestampMs));
     } else {
@@ -265,6 +267,18 @@ public final class ProducerState {
     producers = byLastUse();
     mostProducers = 0;
     transactions.clear();
+  }
+
+  /**
+   * Compaction keeps the header of a producer's last marker for its epoch. An open transaction
+   * stays in its own epoch, since the header doesn't tell the outcome.
+   */
+  private void enterEmptiedMarker(RecordBatch batch, long timestampMs) {
+    ProducerEntry producer = producers.get(batch.producerId());
+    if (producer == null
+        || (!producer.isInTransaction() && batch.producerEpoch() > producer.epoch)) {
+      enter(batch, timestampMs);
+    }
   }
 
   private void wrote(RecordBatch batch, long timestampMs) {

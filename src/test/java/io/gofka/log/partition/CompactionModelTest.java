@@ -21,4 +21,9 @@ class CompactionModelTest {
       run.assertMoreThan(0.1, "rounds with a full map");
     }
   }
+
+  @Test
+  void seedsThatFailedOnceDoSoNoMore() {
+    RandomHistory.runAll(Seeds.kept("compaction-seeds.txt"), CompactionHistory::new);
+  }
 }

@@ -9,6 +9,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.Batches;
 import io.gofka.log.message.DescribeProducers;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -303,5 +304,31 @@ class ProducerTransactionsTest {
     batch.bytes().setInt(RecordBatch.RECORDS_COUNT_AT, 0);
     put(batch);
     assertEquals(OptionalLong.empty(), state.firstUnstableOffset());
+  }
+
+  @Test
+  void markerThatCompactionHasEmptiedStillFencesEarlierEpochs() {
+    append(plain(7, 3, 0));
+    put(emptiedMarker(7, 4));
+    put(emptiedMarker(7, 3)); // A restored marker may have a later epoch than the next marker.
+
+    ApiException refusal = assertThrows(ApiException.class, () -> state.check(data(7, 3, 1)));
+    assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, refusal.errorCode());
+    append(data(7, 4, 0));
+  }
+
+  @Test
+  void emptiedMarkerLeavesAnOpenTransactionInItsEpoch() {
+    append(data(7, 3, 0));
+    put(emptiedMarker(7, 4));
+
+    assertEquals(3, state.lastRecords().get(7L).producerEpoch());
+    assertEquals(OptionalLong.of(100), state.firstUnstableOffset());
+  }
+
+  private static RecordBatch emptiedMarker(long producer, int epoch) {
+    ByteBuf emptied = Unpooled.buffer();
+    BatchThinning.writeEmpty(marker(EndTxnMarker.Type.ABORT, producer, epoch, 0), emptied);
+    return heap(emptied);
   }
 }

@@ -217,8 +217,9 @@ final class PartitionChange {
     // An in-sync replica is dropped only when enough others are in sync.
     boolean noneHasAll =
         removing.stream().noneMatch(id -> isr.contains(id) || before.hadAllRecords(id));
-    boolean enough =
-        noneHasAll || remainingIsr.size() >= Math.min(rules.minIsr(), remaining.size());
+    // A lower replication factor must not leave the records on a single disk.
+    int needed = adding.size() < removing.size() ? Math.max(rules.minIsr(), 2) : rules.minIsr();
+    boolean enough = noneHasAll || remainingIsr.size() >= Math.min(needed, remaining.size());
     if (isr.containsAll(adding) && !remaining.isEmpty() && !remainingIsr.isEmpty() && enough) {
       replicas = remaining;
       isr = remainingIsr;

@@ -292,6 +292,31 @@ class PartitionChangeTest {
     assertEquals(List.of(1, 2), withoutTheDead.replicas(), "one out of sync is no loss");
   }
 
+  @Test
+  void lowerReplicationFactorWaitsForASecondCopyAlsoIfOneSufficesForWrites() {
+    ElectionRules rules = elr(1, 1, 2, 3);
+    PartitionImage waiting =
+        new PartitionChange(inSync(1, 3), rules)
+            .withReplicas(List.of(1, 2, 3), List.of(), List.of(3))
+            .result()
+            .orElseThrow();
+    assertEquals(List.of(1, 3), waiting.isr());
+
+    PartitionImage done =
+        new PartitionChange(waiting, rules)
+            .withIsr(List.of(1, 2, 3), LeaderRecoveryState.RECOVERED)
+            .result()
+            .orElseThrow();
+    assertEquals(List.of(1, 2), done.replicas());
+
+    PartitionImage single =
+        new PartitionChange(inSync(1, 3), rules)
+            .withReplicas(List.of(1, 2, 3), List.of(), List.of(2, 3))
+            .result()
+            .orElseThrow();
+    assertEquals(List.of(1), single.replicas(), "a factor of 1 has no second copy to wait for");
+  }
+
   /** Found by the simulator: what was committed was on one disk only from then on. */
   @Test
   void whoHasAllThatIsCommittedIsKeptUntilEnoughOthersHaveIt() {

@@ -23,6 +23,7 @@ import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.Vertx;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
@@ -35,6 +36,9 @@ import org.junit.jupiter.api.Test;
 
 /** The source has two brokers, and each coordinates one group. */
 class ScriptedSourceTest {
+  /** A backup reads twice even if it doesn't wait. */
+  private static final int MORE_THAN_TWO_READINGS = 3;
+
   private final Vertx vertx = Vertx.vertx();
   private final TwoClusters both = new TwoClusters("scripted");
   private final Queue<Supplier<ListGroupsResponse>> listsOfSecond = new ConcurrentLinkedQueue<>();
@@ -143,14 +147,17 @@ class ScriptedSourceTest {
 
   @Test
   void backupWaitsForACoordinatorThatMoves() {
-    listsOfSecond.add(this::listBetweenTwoElections);
+    listsOfSecond.addAll(
+        Collections.nCopies(MORE_THAN_TWO_READINGS, this::listBetweenTwoElections));
     assertBackupReadsBothGroups();
   }
 
   @Test
   void backupWaitsForACoordinatorThatLoads() {
-    listsOfSecond.add(
-        () -> new ListGroupsResponse().errorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()));
+    short loading = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code();
+    listsOfSecond.addAll(
+        Collections.nCopies(
+            MORE_THAN_TWO_READINGS, () -> new ListGroupsResponse().errorCode(loading)));
     assertBackupReadsBothGroups();
   }
 

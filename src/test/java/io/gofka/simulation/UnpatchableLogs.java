@@ -43,7 +43,7 @@ final class UnpatchableLogs {
           .filter(log -> !rot.stateOf(log.partition()).hasLeader())
           .filter(
               log ->
-                  workload.isLossy(broker)
+                  (workload.isLossy(broker) && !hasCommittedAlone(broker, log.partition()))
                       || lacksProof(broker, log)
                       || lacksProofOfEnd(broker, log)
                       || lacksCopy(broker, log))
@@ -65,6 +65,17 @@ final class UnpatchableLogs {
                   Commands.ELECT_BY_LOGS,
                   new ElectByLogsRequest().topics(List.of(topic)).withoutBrokers(brokerIds));
         });
+  }
+
+  /**
+   * Whether only this broker has the last committed batch, which an election without the broker
+   * would lose. The broker may still count as lossy because of another partition.
+   */
+  private boolean hasCommittedAlone(SimulatedBroker broker, TopicIdPartition partition) {
+    return rot.stateOf(partition).hadAllRecords(workload.idOf(broker))
+        && files(workload.disk(broker), partition, LogFiles.SEGMENT).stream()
+            .flatMap(path -> onlyCopies(broker, partition, path))
+            .anyMatch(batch -> batch.nextOffset() == workload.committedEnd(partition));
   }
 
   /**

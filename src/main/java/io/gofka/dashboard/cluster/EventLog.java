@@ -16,10 +16,13 @@ final class EventLog {
   /** Room for older events in front of the first one. */
   private static final long FIRST = 1_000_000;
 
+  /** A node uses its numbers again after a restart, so the time is part of an event's identity. */
+  private record Heard(String nodeId, long number, long atMs) {}
+
   private final TreeMap<Long, ClusterEvent> events = new TreeMap<>();
 
   /** What other nodes have told, so that it is added once. */
-  private final Set<String> heard = new HashSet<>();
+  private final Set<Heard> heard = new HashSet<>();
 
   /** Adds an event; returns its number. */
   long add(
@@ -48,8 +51,7 @@ final class EventLog {
     if (heard.size() > 4 * MOST) {
       heard.clear(); // What is still in the log is recognised below.
     }
-    if (heard.add(nodeId + '/' + number)) {
-
+    if (heard.add(new Heard(nodeId, number, event.atMs()))) {
       boolean known =
           events.values().stream()
               .anyMatch(other -> other.atMs() == event.atMs() && other.text().equals(event.text()));

@@ -289,6 +289,27 @@ class ClusterMemoryTest {
   }
 
   @Test
+  void eventOfARestartedNodeIsHeardAlthoughItsNumberWasUsedBefore() {
+    ReportedEvents before = reportOfNewProcess(START_MS + 1, "The disk is full.");
+    ReportedEvents after = reportOfNewProcess(START_MS + 2, "A record is damaged.");
+    assertEquals(before.told().keySet(), after.told().keySet());
+    ClusterMemory other = new ClusterMemory();
+    other.hear("gofka-1", before);
+    other.hear("gofka-1", after);
+    other.hear("gofka-1", after);
+    assertEquals(
+        List.of("The disk is full.", "A record is damaged."),
+        other.events().stream().map(ClusterEvent::text).toList());
+  }
+
+  private ReportedEvents reportOfNewProcess(long atMs, String text) {
+    ClusterMemory started = new ClusterMemory();
+    started.begin(image, atMs);
+    started.tell(atMs, ClusterEvent.Type.OTHER, Level.INFO, text, new JsonObject());
+    return started.report();
+  }
+
+  @Test
   void nodeThatHasRestartedHearsWhatWasBefore() {
     become(with(topic("clicks", 1, 1, List.of(1, 2, 3))), START_MS + 1);
     become(with(topic("later", 1, 1, List.of(1, 2, 3))), START_MS + 20);

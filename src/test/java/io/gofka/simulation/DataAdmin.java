@@ -4,6 +4,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.decision.Features;
@@ -144,21 +145,22 @@ final class DataAdmin {
     command(Commands.ELECT_BY_LOGS, new ElectByLogsRequest().withoutBrokers(List.of(brokerId)));
   }
 
-  <Q, R> void command(Command<Q, R> command, Q asked) {
+  <Q, R> Future<CommandResult<R>> command(Command<Q, R> command, Q asked) {
     if (world.tracing()) {
       world.trace("admin: " + asked);
     }
     List<SimulatedBroker> up = workload.brokers().stream().filter(SimulatedBroker::isUp).toList();
-    if (!up.isEmpty()) {
-      SimulatedBroker broker = up.get((int) world.between(0, up.size() - 1));
-      workload
-          .calls()
-          .ask(
-              clients.machine(),
-              broker,
-              () -> broker.services().ask(command, asked, workload.patienceMs()),
-              workload.patienceMs());
+    if (up.isEmpty()) {
+      return Future.failedFuture("no broker is up");
     }
+    SimulatedBroker broker = up.get((int) world.between(0, up.size() - 1));
+    return workload
+        .calls()
+        .ask(
+            clients.machine(),
+            broker,
+            () -> broker.services().ask(command, asked, workload.patienceMs()),
+            workload.patienceMs());
   }
 
   void deleteRecords(int index) {

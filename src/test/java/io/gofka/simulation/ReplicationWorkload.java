@@ -572,6 +572,9 @@ class ReplicationWorkload extends MetadataWorkload {
 
   @Override
   public void heal() {
+    if (!isHealed() && !mayLoseLastCopies()) {
+      new DivergedLogs(this).watch();
+    }
     super.heal();
     slowUntil.clear();
   }

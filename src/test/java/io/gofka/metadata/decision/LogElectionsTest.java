@@ -145,6 +145,19 @@ class LogElectionsTest {
   }
 
   @Test
+  void operatorChoosesBetweenDivergedLogsAfterTheInSyncReplicaHasLostWrites() {
+    loseSoleInSyncReplica();
+    report(2, log(5, 6));
+    start(Found.DOUBTFUL, 1);
+    report(1, log(5));
+    assertWaits(WaitReason.DIVERGED, 3);
+
+    var request = new ElectByLogsRequest().withoutBrokers(List.of(3));
+    run(decisions.logElections().elect(request, moment()));
+    assertLeads(2);
+  }
+
+  @Test
   void unregisteredReplicaIsStillAwaited() {
     loseSoleInSyncReplica();
     apply(

@@ -1,0 +1,74 @@
+package io.gofka.simulation;
+
+import io.gofka.common.WaitReason;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.protocol.message.ElectByLogsRequest;
+import io.gofka.protocol.message.ElectByLogsRequest.ElectByLogsTopic;
+import io.gofka.protocol.message.ElectByLogsResponse.LeaderlessPartition;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * If all replicas that were in sync have lost writes, and the other logs continue differently, an
+ * election waits for the operator. In a healed cluster, the operator runs the doctor's command. No
+ * committed record may be lost by that.
+ */
+final class DivergedLogs {
+  /** An election that needs no operator is usually over within this time. */
+  private static final int ELECTION_TIMEOUTS_BETWEEN_LOOKS = 5;
+
+  private final ReplicationWorkload workload;
+
+  DivergedLogs(ReplicationWorkload workload) {
+    this.workload = workload;
+  }
+
+  void watch() {
+    Cluster cluster = workload.cluster();
+    cluster
+        .world()
+        .after(
+            ELECTION_TIMEOUTS_BETWEEN_LOOKS * cluster.mix().electionTimeoutMicros(),
+            () -> {
+              workload.topics().forEach(this::look);
+              watch();
+            });
+  }
+
+  private void look(TopicImage topic) {
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      if (waitsWithoutWholeReplica(topic.partitions().get(i))) {
+        var admin = new DataAdmin(workload.dataClients(), Set.of());
+        admin
+            .command(Commands.ELECT_BY_LOGS, election(topic.name(), i).validateOnly(true))
+            .onSuccess(
+                answer -> answer.reply().partitions().forEach(waiting -> choose(admin, waiting)));
+      }
+    }
+  }
+
+  private boolean waitsWithoutWholeReplica(PartitionImage state) {
+    return !state.hasLeader()
+        && state.replicas().stream().anyMatch(this::hasLostWrites)
+        && state.replicas().stream().filter(state::hadAllRecords).allMatch(this::hasLostWrites);
+  }
+
+  private boolean hasLostWrites(int brokerId) {
+    return workload.broker(brokerId).filter(workload::isLossy).isPresent();
+  }
+
+  private static void choose(DataAdmin admin, LeaderlessPartition waiting) {
+    if (waiting.reason() == WaitReason.DIVERGED.code()) {
+      admin.command(
+          Commands.ELECT_BY_LOGS,
+          election(waiting.topic(), waiting.partition()).withoutBrokers(waiting.awaitedBrokers()));
+    }
+  }
+
+  private static ElectByLogsRequest election(String topic, int partition) {
+    return new ElectByLogsRequest()
+        .topics(List.of(new ElectByLogsTopic().name(topic).partitions(List.of(partition))));
+  }
+}

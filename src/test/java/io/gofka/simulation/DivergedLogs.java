@@ -12,17 +12,23 @@ import java.util.Set;
 
 /**
  * If all replicas that were in sync have lost writes, and the other logs continue differently, an
- * election waits for the operator. In a healed cluster, the operator runs the doctor's command. No
- * committed record may be lost by that.
+ * election waits for the operator. In a healed cluster, the operator runs the doctor's command. The
+ * workload's invariants judge the elected log.
  */
 final class DivergedLogs {
   /** An election that needs no operator is usually over within this time. */
   private static final int ELECTION_TIMEOUTS_BETWEEN_LOOKS = 5;
 
   private final ReplicationWorkload workload;
+  private boolean hadBlackout;
 
   DivergedLogs(ReplicationWorkload workload) {
     this.workload = workload;
+  }
+
+  /** All brokers have lost their power at once. */
+  void onBlackout() {
+    hadBlackout = true;
   }
 
   void watch() {
@@ -56,7 +62,7 @@ final class DivergedLogs {
   }
 
   private boolean hasLostWrites(int brokerId) {
-    return workload.broker(brokerId).filter(workload::isLossy).isPresent();
+    return hadBlackout || workload.broker(brokerId).filter(workload::isLossy).isPresent();
   }
 
   private static void choose(DataAdmin admin, LeaderlessPartition waiting) {

@@ -43,6 +43,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** Brokers that have lost writes, and aren't in sync everywhere yet. */
   private final Set<SimulatedBroker> lossy = new HashSet<>();
 
+  private final DivergedLogs divergedLogs = new DivergedLogs(this);
   private Optional<RottingDisks> rot = Optional.empty();
   private ClusterImage watchedIn;
   private List<Watched> watched = List.of();
@@ -479,6 +480,7 @@ class ReplicationWorkload extends MetadataWorkload {
   /** All brokers at once, also those that are down, lose any part of what they have not synced. */
   final void losePowerEverywhere() {
     world.trace("*** all brokers lose their power");
+    divergedLogs.onBlackout();
     for (SimulatedBroker broker : brokers()) {
       if (broker.isUp()) {
         die(broker);
@@ -572,8 +574,8 @@ class ReplicationWorkload extends MetadataWorkload {
 
   @Override
   public void heal() {
-    if (!isHealed() && !mayLoseLastCopies()) {
-      new DivergedLogs(this).watch();
+    if (!isHealed()) {
+      divergedLogs.watch();
     }
     super.heal();
     slowUntil.clear();

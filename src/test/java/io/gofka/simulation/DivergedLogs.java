@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * If all replicas that were in sync have lost writes, and the other logs continue differently, an
+ * If all replicas that were in sync may have lost writes, and the logs contradict each other, an
  * election waits for the operator. In a healed cluster, the operator runs the doctor's command. The
  * workload's invariants judge the elected log.
  */
@@ -56,13 +56,16 @@ final class DivergedLogs {
   }
 
   private boolean waitsWithoutWholeReplica(PartitionImage state) {
-    return !state.hasLeader()
-        && state.replicas().stream().anyMatch(this::hasLostWrites)
-        && state.replicas().stream().filter(state::hadAllRecords).allMatch(this::hasLostWrites);
+    // With fsync, replicas stay intact in a blackout, and must need no operator.
+    boolean hasLostWritesInBlackout = hadBlackout && state.intactReplicas().isEmpty();
+    boolean areListedLossy =
+        state.replicas().stream().anyMatch(this::isLossy)
+            && state.replicas().stream().filter(state::hadAllRecords).allMatch(this::isLossy);
+    return !state.hasLeader() && (hasLostWritesInBlackout || areListedLossy);
   }
 
-  private boolean hasLostWrites(int brokerId) {
-    return hadBlackout || workload.broker(brokerId).filter(workload::isLossy).isPresent();
+  private boolean isLossy(int brokerId) {
+    return workload.broker(brokerId).filter(workload::isLossy).isPresent();
   }
 
   private static void choose(DataAdmin admin, LeaderlessPartition waiting) {

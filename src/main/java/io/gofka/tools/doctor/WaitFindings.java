@@ -117,14 +117,24 @@ public final class WaitFindings {
             .filter(
                 it -> it.log() == LogState.READABLE && !election.awaited().contains(it.brokerId()))
             .toList();
+    List<Integer> otherIds = others.stream().map(Election.Replica::brokerId).toList();
     if (!others.isEmpty() && others.stream().allMatch(it -> it.lastEpoch() < 0)) {
-      List<Integer> empty = others.stream().map(Election.Replica::brokerId).toList();
       return new Advice(
           "Records are left only on "
               + awaited
               + ". They may be the last copy, but may include deleted or uncommitted records.",
           "Serve these records with '%s', or set them aside with '%s'."
-              .formatted(command(election, empty), command(election)));
+              .formatted(command(election, otherIds), command(election)));
+    }
+    boolean areAwaitedLogsEmpty =
+        election.replicas().stream()
+            .filter(it -> election.awaited().contains(it.brokerId()))
+            .allMatch(it -> it.lastEpoch() < 0);
+    if (!others.isEmpty() && areAwaitedLogsEmpty) {
+      return new Advice(
+          "All records are deleted on " + awaited + ", but another replica still has records.",
+          "Serve these records again with '%s'; new records may then reuse offsets. Or give them up with '%s'."
+              .formatted(command(election), command(election, otherIds)));
     }
     return new Advice(
         "The best log and the log of "

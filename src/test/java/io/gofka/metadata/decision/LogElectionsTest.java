@@ -237,6 +237,23 @@ class LogElectionsTest {
     assertLeads(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void operatorChoosesBetweenAnEmptiedLogAndShorterLogs(int chosen) {
+    cluster(2);
+    fence(1);
+    fence(2, 3);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    report(1, log().startOffset(3).endOffset(3).highWatermark(3));
+    report(2, log(5, 5));
+    report(3, log(5));
+    assertWaits(WaitReason.DIVERGED, 1);
+
+    var request = new ElectByLogsRequest().withoutBrokers(chosen == 1 ? List.of(2, 3) : List.of(1));
+    run(decisions.logElections().elect(request, moment()));
+    assertLeads(chosen);
+  }
+
   @Test
   void logWithOnlyDeletedOffsetsLosesAgainstEmptiedLogs() {
     reportAfterAMissedDeletion(10);

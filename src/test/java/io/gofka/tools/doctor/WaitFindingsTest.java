@@ -88,6 +88,30 @@ class WaitFindingsTest {
   }
 
   @Test
+  void choiceAgainstAnEmptiedLogWarnsOfDeletedRecordsAndReusedOffsets() {
+    var election =
+        new Election(
+            new TopicPartition("t", 7),
+            -1,
+            Optional.of(WaitReason.DIVERGED),
+            List.of(1),
+            List.of(
+                new Replica(1, false, READABLE, 39, -1),
+                new Replica(3, true, READABLE, 38, 1),
+                new Replica(4, true, READABLE, 37, 1)));
+
+    Finding finding = findings.of(List.of(election)).get(0);
+
+    assertTrue(finding.text().contains("All records are deleted on broker 1"), finding::text);
+    assertTrue(
+        finding
+            .remedy()
+            .orElseThrow()
+            .matches("Serve .*--without 1 --topic t .* reuse offsets.*--without 3,4 --topic t .*"),
+        finding::toString);
+  }
+
+  @Test
   void manyPartitionsMakeFewFindings() {
     assertEquals(1, ofThousandPartitions(WaitReason.LAST_COPY, 2).size());
     List<Finding> diverged = ofThousandPartitions(WaitReason.DIVERGED, 1);

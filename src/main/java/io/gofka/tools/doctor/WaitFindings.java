@@ -6,9 +6,11 @@ import io.gofka.tools.election.Election;
 import io.gofka.tools.election.Election.LogState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,10 +132,13 @@ public final class WaitFindings {
         election.replicas().stream()
             .filter(it -> election.awaited().contains(it.brokerId()))
             .allMatch(it -> it.lastEpoch() < 0);
-    if (!others.isEmpty() && areAwaitedLogsEmpty) {
+    Optional<Election.Replica> longest =
+        others.stream().max(Comparator.comparingLong(Election.Replica::endOffset));
+    if (areAwaitedLogsEmpty && longest.filter(it -> it.lastEpoch() >= 0).isPresent()) {
       return new Advice(
-          "All records are deleted on " + awaited + ", but another replica still has records.",
-          "Serve these records again with '%s'; new records may then reuse offsets. Or give them up with '%s'."
+          "All records are deleted on %s, but not on broker %s."
+              .formatted(awaited, longest.orElseThrow().brokerId()),
+          "Serve the old records again with '%s', and check the consumer groups' offsets, because new records may reuse offsets. Or keep the old records deleted with '%s'."
               .formatted(command(election), command(election, otherIds)));
     }
     return new Advice(

@@ -102,7 +102,7 @@ class WaitFindingsTest {
 
     Finding finding = findings.of(List.of(election)).get(0);
 
-    assertTrue(finding.text().contains("All records are deleted on broker 1"), finding::text);
+    assertTrue(finding.text().contains("deleted on broker 1, but not on broker 3"), finding::text);
     assertTrue(
         finding
             .remedy()

@@ -112,6 +112,24 @@ class WaitFindingsTest {
   }
 
   @Test
+  void oldRecordsAreNotPromisedIfTheLongestOtherLogIsEmptiedToo() {
+    var election =
+        new Election(
+            new TopicPartition("t", 7),
+            -1,
+            Optional.of(WaitReason.DIVERGED),
+            List.of(1),
+            List.of(
+                new Replica(1, false, READABLE, 10, -1),
+                new Replica(3, true, READABLE, 5, -1),
+                new Replica(4, true, READABLE, 3, 1)));
+
+    String remedy = findings.of(List.of(election)).get(0).remedy().orElseThrow();
+
+    assertTrue(remedy.startsWith("Choose a log"), remedy);
+  }
+
+  @Test
   void manyPartitionsMakeFewFindings() {
     assertEquals(1, ofThousandPartitions(WaitReason.LAST_COPY, 2).size());
     List<Finding> diverged = ofThousandPartitions(WaitReason.DIVERGED, 1);

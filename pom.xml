@@ -631,6 +631,7 @@
             <configuration>
               <includes>
                 <include>io/gofka/protocol/codegen/**</include>
+                <include>**/NamedTestCompiler.java</include>
               </includes>
             </configuration>
           </execution>
@@ -1614,7 +1615,44 @@
       </activation>
       <properties>
         <test.excluded.tags>long</test.excluded.tags>
+        <!-- The named tests get only the classes that they need, and the rest waits for the jar. -->
+        <full.compile.phase>prepare-package</full.compile.phase>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <phase>${full.compile.phase}</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>${full.compile.phase}</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-named-tests</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>io.gofka.node.packaging.NamedTestCompiler</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>"${project.basedir}" "${test}"</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-system-test</id>
@@ -1866,6 +1904,7 @@
       <id>strict</id>
       <properties>
         <compiler.strict>true</compiler.strict>
+        <full.compile.phase>test-compile</full.compile.phase>
         <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF</errorprone>
       </properties>
       <build>

@@ -8,8 +8,8 @@ import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
-import io.gofka.common.StreamsTopics;
 import io.gofka.common.TopicRisks;
+import io.gofka.mirror.plan.TopicRoles;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +57,7 @@ final class EarlyLosses {
   List<String> notes(List<SavedTopic> topics) {
     List<String> notes = new ArrayList<>();
     for (SavedTopic topic : topics) {
-      if (notes.size() < MAX_NOTES && !isEmptiedByItsApplication(topic.name())) {
+      if (notes.size() < MAX_NOTES && !TopicRoles.isEmptiedByItsApplication(topic.name())) {
         for (PointName point : beforeLosses(topic, Math.max(1, MAX_DELETIONS / topics.size()))) {
           notes.add(
               "'%s' has lost records sooner than its retention explains. For the last point before, use %s."
@@ -66,10 +66,6 @@ final class EarlyLosses {
       }
     }
     return notes;
-  }
-
-  private static boolean isEmptiedByItsApplication(String topic) {
-    return StreamsTopics.isEmptiedByKafkaStreams(topic) || topic.endsWith(".repartition");
   }
 
   /** The points before the first and before the last loss. */

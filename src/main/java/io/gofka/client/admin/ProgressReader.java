@@ -4,6 +4,7 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.common.ApiException;
+import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,13 +66,34 @@ public final class ProgressReader {
       boolean stable,
       BiConsumer<String, ApiException> onRefused,
       BiPredicate<Integer, Throwable> skips) {
-    String share = GroupDetails.Type.SHARE.name();
+    return all(group -> !isShare(group) && names.test(group.groupId()), stable, onRefused, skips);
+  }
+
+  /** The start offsets of the share groups with these names. */
+  public Future<List<GroupWithOffsets>> startOffsetsOf(
+      Predicate<String> names,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
+    return all(group -> isShare(group) && names.test(group.groupId()), false, onRefused, skips);
+  }
+
+  /** Sets start offsets of a share group without members, and creates the group if it's missing. */
+  public Future<Void> setStartOffsets(String group, String topic, Map<Integer, Long> starts) {
+    return shares.alter(group, topic, starts);
+  }
+
+  private static boolean isShare(ListedGroup group) {
+    return group.groupType().equalsIgnoreCase(GroupDetails.Type.SHARE.name());
+  }
+
+  private Future<List<GroupWithOffsets>> all(
+      Predicate<ListedGroup> wanted,
+      boolean stable,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
     return groups
         .<Listed>fromAllCoordinators(
-            group -> !group.groupType().equalsIgnoreCase(share) && names.test(group.groupId()),
-            (brokerId, listed) -> of(brokerId, listed, stable),
-            onRefused,
-            skips)
+            wanted, (brokerId, listed) -> of(brokerId, listed, stable), onRefused, skips)
         .map(
             all ->
                 all.stream()

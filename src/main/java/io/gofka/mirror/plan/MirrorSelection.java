@@ -7,7 +7,7 @@ import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.security.ResourceType;
 
 /** What a mirror copies. Its patterns are in the syntax of RE2, and match whole names. */
-final class MirrorSelection {
+public final class MirrorSelection {
   private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
 
   private final MirrorImage mirror;
@@ -15,14 +15,14 @@ final class MirrorSelection {
   private final NamePattern excluded;
   private final NamePattern groups;
 
-  MirrorSelection(MirrorImage mirror) {
+  public MirrorSelection(MirrorImage mirror) {
     this.mirror = mirror;
     this.topics = new NamePattern(mirror.topics(), "topics");
     this.excluded = new NamePattern(mirror.exclude(), "excluded topics");
     this.groups = new NamePattern(mirror.groups(), "groups");
   }
 
-  boolean hasTopic(String name) {
+  public boolean hasTopic(String name) {
     return isSelectable(name)
         && topics.matches(name)
         && !(hasDefaultPattern() && MetricsTopics.contains(name));
@@ -48,7 +48,7 @@ final class MirrorSelection {
         && !excluded.matches(name);
   }
 
-  boolean hasGroup(String name) {
+  public boolean hasGroup(String name) {
     return groups.matches(name);
   }
 

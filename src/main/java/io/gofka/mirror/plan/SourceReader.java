@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -76,7 +77,7 @@ public final class SourceReader {
         copied.add(new Copied(here.name(), topic.sourceTopicId(), here.partitions().size()));
       }
     }
-    return read(copied, image, sourceGroups(stable, cause -> false));
+    return read(copied, image, sourceGroups(committing(source, stable), cause -> false));
   }
 
   /**
@@ -90,14 +91,40 @@ public final class SourceReader {
         settledGroups());
   }
 
+  /** The groups that commit offsets. Waits for coordinators that move. */
+  public Uni<Listing<Map<String, GroupView>>> settledGroups() {
+    return settled(committing(source, false));
+  }
+
+  /** The share groups, with their start offsets. Waits for coordinators that move. */
+  public Uni<Listing<Map<String, GroupView>>> settledShareGroups() {
+    return settled(sharing(source));
+  }
+
+  /** Lists one kind of the selected groups, as {@code GroupAdmin.listWithOffsets} does. */
+  private interface GroupQuestion {
+    Uni<List<GroupWithOffsets>> ask(
+        BiConsumer<String, ApiException> onRefused, BiPredicate<Integer, Throwable> skips);
+  }
+
+  private GroupQuestion committing(Tools cluster, boolean stable) {
+    return (onRefused, skips) ->
+        cluster.groups().listWithOffsets(selection::hasGroup, stable, onRefused, skips);
+  }
+
+  private GroupQuestion sharing(Tools cluster) {
+    return (onRefused, skips) ->
+        cluster.groups().listWithStartOffsets(selection::hasGroup, onRefused, skips);
+  }
+
   /** The second reading keeps the other brokers' groups if the wait is in vain. */
-  private Uni<Listing<Map<String, GroupView>>> settledGroups() {
-    return sourceGroups(false, SourceReader::isCoordinatorMoving)
+  private static Uni<Listing<Map<String, GroupView>>> settled(GroupQuestion question) {
+    return sourceGroups(question, SourceReader::isCoordinatorMoving)
         .chain(
             first ->
                 first.failure().isEmpty()
                     ? Uni.createFrom().item(first)
-                    : sourceGroups(false, cause -> false));
+                    : sourceGroups(question, cause -> false));
   }
 
   private static boolean isCoordinatorMoving(Throwable cause) {
@@ -149,8 +176,8 @@ public final class SourceReader {
    *
    * @param isAwaited tells the failures after which all brokers are asked again
    */
-  private Uni<Listing<Map<String, GroupView>>> sourceGroups(
-      boolean stable, Predicate<Throwable> isAwaited) {
+  private static Uni<Listing<Map<String, GroupView>>> sourceGroups(
+      GroupQuestion question, Predicate<Throwable> isAwaited) {
     Set<String> failures = new TreeSet<>();
     BiPredicate<Integer, Throwable> skips =
         (broker, cause) -> {
@@ -160,7 +187,7 @@ public final class SourceReader {
           failures.add((broker < 0 ? "" : "broker " + broker + ": ") + cause.getMessage());
           return true;
         };
-    return groups(source, stable, skips)
+    return groups(question, skips)
         .map(
             it -> failures.isEmpty() ? it : new Listing<>(it.value(), String.join("; ", failures)));
   }
@@ -170,18 +197,15 @@ public final class SourceReader {
    * are left out: they take no commit either.
    */
   public Uni<Listing<Map<String, GroupView>>> localGroups(Tools own) {
-    return groups(own, false, (broker, cause) -> broker < 0);
+    return groups(committing(own, false), (broker, cause) -> broker < 0);
   }
 
-  private Uni<Listing<Map<String, GroupView>>> groups(
-      Tools cluster, boolean stable, BiPredicate<Integer, Throwable> skips) {
+  private static Uni<Listing<Map<String, GroupView>>> groups(
+      GroupQuestion question, BiPredicate<Integer, Throwable> skips) {
     Map<String, GroupView> groups = new HashMap<>();
     return listing(
-        cluster
-            .groups()
-            .listWithOffsets(
-                selection::hasGroup,
-                stable,
+        question
+            .ask(
                 (name, refusal) ->
                     groups.put(
                         name, new GroupView(0, Set.of(), Map.of(), refusal.errorCode().toString())),

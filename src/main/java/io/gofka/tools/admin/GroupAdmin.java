@@ -26,6 +26,7 @@ import io.gofka.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -111,6 +112,19 @@ public final class GroupAdmin {
       BiConsumer<String, ApiException> onRefused,
       BiPredicate<Integer, Throwable> skips) {
     return loop.uni(() -> parts.progress().committedBy(names, stable, onRefused, skips));
+  }
+
+  /** As {@link #listWithOffsets}, for share groups and their start offsets. */
+  public Uni<List<GroupWithOffsets>> listWithStartOffsets(
+      Predicate<String> names,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
+    return loop.uni(() -> parts.progress().startOffsetsOf(names, onRefused, skips));
+  }
+
+  /** For a share group without members, which is created if it is missing. */
+  public Uni<Void> setStartOffsets(String group, String topic, Map<Integer, Long> starts) {
+    return loop.uni(() -> parts.progress().setStartOffsets(group, topic, starts));
   }
 
   /** For a group without members. The request names its topics by name and by id. */

@@ -9,13 +9,14 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.protocol.ApiKey;
 
-/** Adds the APIs of restores to a broker's handlers. */
+/** Adds the APIs of backups and restores to a broker's handlers. */
 public final class RestoreApis {
   private RestoreApis() {}
 
   public static ApiRegistry addTo(ApiRegistry apis, BrokerContext broker) {
     apis.register(ApiKey.UPDATE_RESTORE, new UpdateRestoreHandler(broker));
     apis.register(ApiKey.WRITE_RESTORE, new WriteRestoreHandler(broker));
+    apis.register(ApiKey.HOLD_COMMITS, new HoldCommitsHandler(broker));
     return apis;
   }
 

@@ -33,6 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 
 /**
@@ -272,6 +273,33 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
           }
           return Future.all(answers)
               .map(done -> together.apply(request, answers.stream().map(Future::result).toList()));
+        });
+  }
+
+  /**
+   * Serves requests that each partition of this broker answers with true or false. The reply lists
+   * the partitions that have answered true; a failure counts as false.
+   *
+   * @param needsProof whether a request gets the guarantee of {@link #serveProven}
+   */
+  protected final <Q> void serveInEachPartition(
+      Address<Q, List<Integer>> address, Predicate<Q> needsProof, RequestHandler<R, M, Q> handler) {
+    register(
+        address,
+        request -> {
+          List<Led<R, M>> all = List.copyOf(led.values());
+          Function<Led<R, M>, Future<Boolean>> ask =
+              one ->
+                  needsProof.test(request)
+                      ? proven(one, handler, request, this::confirm)
+                      : handle(one.coordinator, handler, request);
+          return each(all, ask, (one, refused) -> false)
+              .map(
+                  answers ->
+                      IntStream.range(0, all.size())
+                          .filter(answers::get)
+                          .mapToObj(index -> all.get(index).partition.partition())
+                          .toList());
         });
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 public final class TransactionAddresses {
   /**
    * Gives a transactional id its next producer epoch, and aborts the transaction of the earlier
-   * one. Answered by TransactionCoordinatorVerticle, like the next six. Errors of all of them:
+   * one. Answered by TransactionCoordinatorVerticle, like the next seven. Errors of all of them:
    * NOT_COORDINATOR when another broker leads the id's partition of {@code __transaction_state};
    * COORDINATOR_LOAD_IN_PROGRESS while that partition is being loaded; COORDINATOR_NOT_AVAILABLE
    * when it is unknown whether the change was written to the log.
@@ -36,6 +36,13 @@ public final class TransactionAddresses {
    */
   public static final Address<ClaimTransactions, List<ClaimTransactions.Claim>> TRANSACTION_CLAIM =
       new Address<>("transaction.claim");
+
+  /**
+   * Begins or releases a hold in all coordinators of this broker. Answered with the partitions of
+   * {@code __transaction_state} that hold, or that have held until the release. No errors.
+   */
+  public static final Address<HoldCommits, List<Integer>> TRANSACTION_HOLD =
+      new Address<>("transaction.hold");
 
   /** Describes several transactional ids. Errors in the results, for each id. */
   public static final Address<DescribeTransactions, List<DescribeTransactions.Result>>

@@ -51,6 +51,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   private final MarkerDelivery markers;
   private final TransactionClaims claims;
   private final WaitingRequests waiting = new WaitingRequests();
+  private final CommitHold hold = new CommitHold(this::resumeCommit);
 
   /**
    * @param coordinatorEpoch the leader epoch of the partition
@@ -296,6 +297,11 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       endAgainWithEarlierEpoch(step, requestId, end, metadata, newId);
     } else if (!metadata.isCurrent(end.producer())) {
       refuse(step, requestId, refusalOf(end.producer(), metadata));
+    } else if (hold.isOn()
+        && end.outcome() == EndTxnMarker.Type.COMMIT
+        && metadata.state() == TransactionState.ONGOING) {
+      hold.onCommitDelayed(id);
+      retryWhenEnded(step, id, requestId, later -> end(later, requestId, end, newId));
     } else if (nextEpoch) {
       endWithNextEpoch(step, requestId, end, metadata, newId);
     } else if (metadata.state() == TransactionState.ONGOING) {
@@ -430,12 +436,37 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
                   ending.partitions().size(),
                   ending.startTimestampMs(),
                   later.timestampMs()));
+          hold.onMarkersWritten(later, id);
           waiting.onEnded(later, id);
         });
   }
 
   private static Outcome outcomeOf(EndTxnMarker.Type type) {
     return type == EndTxnMarker.Type.COMMIT ? Outcome.COMMITTED : Outcome.ABORTED;
+  }
+
+  // ---- backups
+
+  /** Answered with a Boolean: whether this coordinator holds, or has held until the release. */
+  void hold(Step<TransactionRecord> step, long requestId, HoldCommits asked) {
+    if (asked.releases()) {
+      hold.release(step, requestId, asked.holdId());
+    } else {
+      List<String> decided =
+          ids.open().stream().filter(id -> isIn(id, TransactionState.PREPARE_COMMIT)).toList();
+      hold.begin(step, requestId, asked.holdId(), decided);
+    }
+  }
+
+  /** If the transaction has been aborted meanwhile, its requests go on after the markers. */
+  private void resumeCommit(Step<TransactionRecord> step, String id) {
+    if (isIn(id, TransactionState.ONGOING)) {
+      waiting.onEnded(step, id);
+    }
+  }
+
+  private boolean isIn(String id, TransactionState state) {
+    return ids.get(id).filter(metadata -> metadata.state() == state).isPresent();
   }
 
   // ---- answers
@@ -539,13 +570,15 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   @Override
   public OptionalLong nextDeadlineMs() {
     return Deadlines.earliest(
-        ids.nextDeadlineMs(),
+        hold.isOn() ? hold.nextDeadlineMs() : ids.nextDeadlineMs(),
         Deadlines.earliest(markers.nextDeadlineMs(), waiting.nextDeadlineMs()));
   }
 
   @Override
   public void onTick(Step<TransactionRecord> step) {
-    for (String id : ids.pollTimedOut(step.nowMs())) {
+    hold.onTick(step);
+    // No transaction times out because a backup delays its commit.
+    for (String id : hold.isOn() ? List.<String>of() : ids.pollTimedOut(step.nowMs())) {
       TransactionMetadata ongoing = ids.get(id).orElseThrow();
       step.report(
           "Transaction %s of %s is aborted, because it has been open for more than %s ms"

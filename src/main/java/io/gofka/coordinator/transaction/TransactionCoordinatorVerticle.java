@@ -76,6 +76,8 @@ public final class TransactionCoordinatorVerticle
         TransactionCoordinator::claim,
         (ClaimTransactions asked, List<List<ClaimTransactions.Claim>> answers) ->
             ClaimTransactions.together(answers, asked.writers().size()));
+    serveInEachPartition(
+        TransactionAddresses.TRANSACTION_HOLD, HoldCommits::releases, TransactionCoordinator::hold);
     serveEach(
         TransactionAddresses.TRANSACTION_DESCRIBE,
         DescribeTransactions::transactionalIds,

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Requests that wait until the markers of a transaction are written. That usually takes a
- * millisecond or two; a client that is told to try again would wait much longer. Part of {@link
- * TransactionCoordinator}.
+ * Requests that wait until the markers of a transaction are written, or a {@link CommitHold} ends.
+ * That usually takes milliseconds; a client that is told to try again would wait much longer. Part
+ * of {@link TransactionCoordinator}.
  */
 final class WaitingRequests {
   /** After this time a request is answered anyway: a partition may have no leader for long. */
@@ -56,7 +56,10 @@ final class WaitingRequests {
     deadlines.arm(new Key(id, requestId), step.nowMs() + MAX_WAIT_MS);
   }
 
-  /** The transaction has ended: its requests continue in the order of their arrival. */
+  /**
+   * The transaction or the hold has ended: the id's requests continue in the order of their
+   * arrival.
+   */
   void onEnded(Step<TransactionRecord> step, String id) {
     Map<Long, Waiting> ofId = waiting.remove(id);
     if (ofId != null) {

@@ -18,6 +18,9 @@
  * that the partition belongs to the transaction. A coordinator that has been replaced answers
  * nothing.
  *
+ * <p>{@link io.gofka.coordinator.transaction.CommitHold} lets commits wait for a moment, so that a
+ * backup finds each transaction whole or open.
+ *
  * <h2>Orphaned transactions</h2>
  *
  * <p>The leader of a partition looks for orphaned transactions a few seconds after its election.

@@ -588,6 +588,11 @@ UpdateRestore:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+HoldCommits:
+  request: {holdId: 1}
+  asks: [WRITE TRANSACTIONAL_ID __gofka_backup]
+  refusal: {errorCode: TRANSACTIONAL_ID_AUTHORIZATION_FAILED}
+
 WriteRestore:
   request: {name: old}
   asks: [ALTER CLUSTER kafka-cluster]

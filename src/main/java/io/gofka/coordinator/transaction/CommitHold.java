@@ -1,0 +1,115 @@
+package io.gofka.coordinator.transaction;
+
+import io.gofka.coordinator.runtime.Step;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Whether a backup holds the commits of one coordinator. Part of {@link TransactionCoordinator}.
+ *
+ * <p>A hold begins at once, and is granted when the commits that were decided before have all their
+ * markers. It ends with its release, or by itself. It is only in memory, so a hold that a
+ * coordinator still has at the release was never interrupted by an election.
+ */
+final class CommitHold {
+  static final long LEASE_MS = 2_000;
+
+  /** A partition that takes longer for a marker is probably offline. */
+  static final long MAX_MARKER_WAIT_MS = 500;
+
+  private final BiConsumer<Step<TransactionRecord>, String> resume;
+
+  /** The transactional ids for whose markers the request for the hold waits. */
+  private final Set<String> committing = new HashSet<>();
+
+  private final Set<String> delayed = new LinkedHashSet<>();
+  private OptionalLong lastHoldId = OptionalLong.empty();
+  private boolean isOn;
+  private long requestId;
+  private long beganMs;
+  private long refusesUntilMs = Long.MIN_VALUE;
+
+  /**
+   * @param resume gets each transactional id whose commit has waited, when the hold ends
+   */
+  CommitHold(BiConsumer<Step<TransactionRecord>, String> resume) {
+    this.resume = resume;
+  }
+
+  boolean isOn() {
+    return isOn;
+  }
+
+  /**
+   * Answered with whether the hold is granted.
+   *
+   * @param decided the transactional ids with a commit that lacks markers
+   */
+  void begin(Step<TransactionRecord> step, long request, long holdId, Collection<String> decided) {
+    if (isOn || step.nowMs() < refusesUntilMs || isLast(holdId)) {
+      step.answer(request, false);
+      return;
+    }
+    isOn = true;
+    lastHoldId = OptionalLong.of(holdId);
+    requestId = request;
+    beganMs = step.nowMs();
+    committing.addAll(decided);
+    if (committing.isEmpty()) {
+      step.answer(request, true);
+    }
+  }
+
+  /** Answered with whether no commit has written a marker since the hold was granted. */
+  void release(Step<TransactionRecord> step, long request, long holdId) {
+    boolean isOwn = isOn && isLast(holdId);
+    step.answer(request, isOwn && committing.isEmpty());
+    if (isOwn) {
+      end(step);
+    }
+  }
+
+  private boolean isLast(long holdId) {
+    return lastHoldId.equals(OptionalLong.of(holdId));
+  }
+
+  void onCommitDelayed(String transactionalId) {
+    delayed.add(transactionalId);
+  }
+
+  void onMarkersWritten(Step<TransactionRecord> step, String transactionalId) {
+    if (committing.remove(transactionalId) && committing.isEmpty()) {
+      step.answer(requestId, true);
+    }
+  }
+
+  OptionalLong nextDeadlineMs() {
+    return isOn
+        ? OptionalLong.of(beganMs + (committing.isEmpty() ? LEASE_MS : MAX_MARKER_WAIT_MS))
+        : OptionalLong.empty();
+  }
+
+  void onTick(Step<TransactionRecord> step) {
+    if (step.nowMs() >= nextDeadlineMs().orElse(Long.MAX_VALUE)) {
+      end(step);
+    }
+  }
+
+  private void end(Step<TransactionRecord> step) {
+    if (!committing.isEmpty()) {
+      committing.clear();
+      step.answer(requestId, false);
+    }
+    isOn = false;
+    long heldMs = Math.min(LEASE_MS, step.nowMs() - beganMs); // The process may have been paused.
+    refusesUntilMs = step.nowMs() + HoldCommits.distanceAfterMs(heldMs);
+    List<String> waiting = List.copyOf(delayed);
+    delayed.clear();
+    waiting.forEach(id -> resume.accept(step, id));
+  }
+}

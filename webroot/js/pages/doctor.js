@@ -32,7 +32,7 @@ const remedies = {
   HTTP_WITHOUT_TLS: manual('security#the-dashboard'),
   nodes: manual('troubleshooting#nodes-dont-work-together'),
   replicas: manual('cluster#when-nodes-fail'),
-  racks: manual('cluster#commands'),
+  racks: manual('cluster#balance-the-replicas'),
   min_insync_replicas: manual('durability#what-acknowledged-means'),
   retention: manual('cluster#limits-of-moves'),
   disks: manual('durability#when-a-disk-fails'),

@@ -294,6 +294,12 @@ groups:
         annotations:
           summary: "The backup in {{ $labels.location }} has no complete round from the last two hours."
           description: "`gofka backup run` has stopped, fails, or writes incomplete points; its output says why. Or the clock of its machine is wrong."
+      - alert: GofkaBackupArchived
+        expr: max by (location) (gofka_backup_archived) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup in {{ $labels.location }} can't be restored now, because the bucket has archived its packs."
+          description: "Remove the bucket's rule that archives objects, and run `gofka backup run --full`. `gofka backup verify --quick` names the topics."
 
   - name: gofka-mirrors
     rules:

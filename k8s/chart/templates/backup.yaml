@@ -11,7 +11,7 @@
     {{- if $value }}{{ $options = append $options (printf "--bucket-setting=gofka.remote.%s=%s" $key $value) }}{{ end }}
   {{- end }}
 {{- end }}
-# Each Job is one round, and succeeds only if its point is complete.
+# Each Job is one round, and succeeds only if its point is complete and not archived.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -78,6 +78,6 @@ spec:
           labels: {severity: warning, namespace: {{ quote .Release.Namespace }}, cronjob: {{ $name }}-backup}
           annotations:
             summary: No complete backup of {{ .Release.Namespace }}/{{ $name }} is known from the last {{ $hours }} h.
-            description: The logs of the Jobs of {{ $name }}-backup say why. If they succeed, Prometheus lacks kube-state-metrics.
+            description: The logs of the Jobs of {{ $name }}-backup say why. Jobs also fail while the bucket has archived the packs. If they succeed, Prometheus lacks kube-state-metrics.
 {{- end }}
 {{- end }}

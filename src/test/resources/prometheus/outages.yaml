@@ -91,6 +91,17 @@ tests:
         eval_time: 125m
         exp_samples: [{labels: '{alertname="GofkaBackupOld",cluster_id="stopped"}', value: 1}]
 
+  - name: a bucket archives the packs of one backup
+    interval: 1m
+    input_series:
+      - {series: 'gofka_backup_archived{location="cold"}', values: 0x4 1x5}
+      - {series: 'gofka_backup_archived{location="warm"}', values: 0x10}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 3m, exp_samples: []}
+      - expr: count by (alertname, location) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{labels: '{alertname="GofkaBackupArchived",location="cold"}', value: 1}]
+
   - name: a backup never completes a round, another needs long for its first, and a clock is ahead
     interval: 1m
     input_series:

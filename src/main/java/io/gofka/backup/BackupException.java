@@ -6,6 +6,8 @@ public final class BackupException extends RuntimeException {
 
   /** The names are the codes in the command's JSON. */
   public enum Kind {
+    /** The bucket must first restore objects from its archive. */
+    BACKUP_ARCHIVED,
     BACKUP_DAMAGED,
     /** It is another cluster's backup. */
     BACKUP_FOREIGN,

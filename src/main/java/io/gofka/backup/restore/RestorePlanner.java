@@ -164,7 +164,7 @@ public final class RestorePlanner {
   }
 
   private RestorePlan.Topic topic(SavedTopic saved, long ageMs) {
-    List<ChainReader.Found> packs = chains.find(saved);
+    List<ChainReader.Found> packs = chains.findReadable(saved);
     String name = selection.newName().orElse(saved.name());
     return new RestorePlan.Topic(
         name,

@@ -9,6 +9,7 @@ import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.format.SavedTopic.Chain;
 import io.gofka.backup.run.TopicCopy.Cleaning;
+import io.gofka.backup.store.ArchivedPacks;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.backup.store.Cleanup;
@@ -136,7 +137,9 @@ public final class Round {
         Point newest = backup.read(name);
         requireCluster(newest.clusterId());
         keepMs = options.keepMs().orElse(newest.keepMs());
-        checksPacks = newest.beganMs() / CHECK_PACKS_EVERY_MS != beganMs / CHECK_PACKS_EVERY_MS;
+        checksPacks =
+            newest.beganMs() / CHECK_PACKS_EVERY_MS != beganMs / CHECK_PACKS_EVERY_MS
+                || ArchivedPacks.areNamedIn(newest.warnings());
         if (name.isInTheFutureAt(beganMs)) {
           warn(
               "The point "
@@ -285,7 +288,10 @@ public final class Round {
   /** Otherwise every later point would pass for complete, and none could be restored. */
   private boolean hasItsPacks(SavedTopic topic) {
     try {
-      var unused = new ChainReader(backup.storage(), Runnable::run).find(topic);
+      var packs = new ChainReader(backup.storage(), Runnable::run).find(topic);
+      if (!ArchivedPacks.areNamedIn(warnings)) {
+        ArchivedPacks.warning(backup.storage(), topic, packs).ifPresent(this::warn);
+      }
       return true;
     } catch (BackupException failure) {
       if (failure.kind() != Kind.BACKUP_DAMAGED) {

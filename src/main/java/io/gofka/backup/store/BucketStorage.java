@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A backup below the prefix of a bucket. */
 public record BucketStorage(Bucket bucket) implements Storage {
@@ -63,6 +64,16 @@ public record BucketStorage(Bucket bucket) implements Storage {
   }
 
   @Override
+  public boolean isArchived(Bucket.Entry object) {
+    return ask(() -> bucket.isArchived(object));
+  }
+
+  @Override
+  public Bucket.Versioning versioning() {
+    return ask(bucket::versioning);
+  }
+
+  @Override
   public void close() {
     bucket.close();
   }
@@ -75,7 +86,19 @@ public record BucketStorage(Bucket bucket) implements Storage {
     }
   }
 
+  private static <T> T ask(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (BucketException failure) {
+      throw unavailable(failure);
+    }
+  }
+
   public static BackupException unavailable(BucketException failure) {
-    return new BackupException(BackupException.Kind.BACKUP_UNAVAILABLE, failure.getMessage());
+    return new BackupException(
+        failure.isArchivedObject()
+            ? BackupException.Kind.BACKUP_ARCHIVED
+            : BackupException.Kind.BACKUP_UNAVAILABLE,
+        failure.getMessage());
   }
 }

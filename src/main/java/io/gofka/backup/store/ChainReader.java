@@ -80,6 +80,17 @@ public final class ChainReader {
   }
 
   /**
+   * The same, for a caller that must know now that it can read the packs later.
+   *
+   * @throws BackupException if a pack is missing or archived
+   */
+  public List<Found> findReadable(SavedTopic topic) {
+    List<Found> packs = find(topic);
+    ArchivedPacks.requireNone(storage, topic, packs, readers);
+    return packs;
+  }
+
+  /**
    * Hands over the pieces that have offsets of the topic's partitions, in the order of the offsets.
    * A partition's first piece may begin before its start.
    *

@@ -32,6 +32,16 @@ public interface Storage extends AutoCloseable {
   /** Deletes the object durably. Also succeeds if the object is missing. */
   void delete(String key);
 
+  /** Whether the object must be restored from a bucket's archive before it can be read. */
+  default boolean isArchived(Bucket.Entry object) {
+    return false;
+  }
+
+  /** Fails if the bucket doesn't tell. */
+  default Bucket.Versioning versioning() {
+    return Bucket.Versioning.OFF;
+  }
+
   @Override
   default void close() {}
 }

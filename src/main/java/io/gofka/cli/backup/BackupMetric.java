@@ -3,6 +3,7 @@ package io.gofka.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.backup.format.Point;
+import io.gofka.backup.store.ArchivedPacks;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -13,7 +14,8 @@ import java.nio.file.StandardCopyOption;
 /**
  * Tells Prometheus when the last complete round began. A job that has ended can't be scraped, and a
  * dead job must still raise the alert. So the metric is a time, and goes to something that keeps
- * it. A second metric says that the backup exists, for the alert before the first complete round.
+ * it. A second metric says that the backup exists, for the alert before the first complete round. A
+ * third metric says that the last complete point is archived.
  *
  * @param destination a file for the node exporter's textfile collector, or a Pushgateway's URL
  * @param location of the backup
@@ -21,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 record BackupMetric(String destination, String location) {
   private static final String INFO = "gofka_backup_info";
   private static final String COMPLETE = "gofka_backup_complete_timestamp_seconds";
+  private static final String ARCHIVED = "gofka_backup_archived";
   private static final int TIMEOUT_MS = 10_000;
 
   /** Says that the backup exists, and leaves the time of an earlier round as it is. */
@@ -40,7 +43,12 @@ record BackupMetric(String destination, String location) {
                 COMPLETE,
                 "When the last complete round of the backup began.",
                 label("cluster_id", complete.clusterId()) + "," + label("location", location),
-                complete.beganMs() / 1_000);
+                complete.beganMs() / 1_000)
+            + gauge(
+                ARCHIVED,
+                "1 if the bucket has archived packs of the last complete point.",
+                label("location", location),
+                ArchivedPacks.areNamedIn(complete.warnings()) ? 1 : 0);
     if (isUrl()) {
       push("PUT", text);
     } else {

@@ -4,6 +4,7 @@ import io.gofka.backup.BackupException;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.run.ClientSource;
 import io.gofka.backup.run.Round;
+import io.gofka.backup.store.ArchivedPacks;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
 import io.gofka.backup.store.Storage;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Option;
     name = "run",
     description = {
       "Copy the new records, the settings and the group offsets, and write a point.",
-      "It only reads the cluster, which may be Apache Kafka. Exit code 1 unless the point is complete."
+      "It only reads the cluster, which may be Apache Kafka. Exit code 1 if the point is incomplete, or the bucket has archived its packs."
     },
     abbreviateSynopsis = true)
 final class RunBackup implements Callable<Integer> {
@@ -219,7 +220,7 @@ final class RunBackup implements Callable<Integer> {
       connection.noteProblem();
     }
     print(result, deleted, warnings);
-    return result.name().isComplete() ? 0 : 1;
+    return result.name().isComplete() && !ArchivedPacks.areNamedIn(warnings) ? 0 : 1;
   }
 
   private void print(Round.Result result, Cleanup.Deleted deleted, List<String> warnings) {
@@ -228,6 +229,7 @@ final class RunBackup implements Callable<Integer> {
     if (connection.json()) {
       JsonObject json =
           BackupTimes.json(result.name())
+              .put("archived", ArchivedPacks.areNamedIn(warnings))
               .put("topics", point.topics().size())
               .put("groups", point.groups().size())
               .put("copiedBytes", result.copiedBytes())

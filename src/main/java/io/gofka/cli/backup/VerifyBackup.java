@@ -5,6 +5,7 @@ import io.gofka.backup.BackupException.Kind;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.format.SavedTopic;
+import io.gofka.backup.store.ArchivedPacks;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.cli.CommandOutput;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     description =
-        "Read the last complete point with all its records, and check that nothing is missing or damaged. Needs no cluster. Exit code 1 unless the point can be restored.",
+        "Read the last complete point with all its records, and check that nothing is missing, damaged or archived. Needs no cluster. Exit code 1 unless the point can be restored.",
     abbreviateSynopsis = true)
 final class VerifyBackup implements Callable<Integer> {
   @Mixin private CommandOutput output;
@@ -42,10 +43,14 @@ final class VerifyBackup implements Callable<Integer> {
       description = "Also fail if the point's round began longer ago than this, such as 1h.")
   private String maxAge;
 
-  @Option(names = "--quick", description = "Read no records: only check that their files exist.")
+  @Option(
+      names = "--quick",
+      description = "Read no records: only check that their files exist, and are not archived.")
   private boolean quick;
 
   private long bytes;
+  private boolean isDamaged;
+  private boolean isArchived;
 
   @Override
   public Integer call() {
@@ -71,7 +76,9 @@ final class VerifyBackup implements Callable<Integer> {
     String age = BackupTimes.age(point.beganMs());
     List<String> problems = damage(backup, point);
     boolean isIntact = problems.isEmpty();
-    if (!isIntact) {
+    if (isArchived) {
+      problems.add(ArchivedPacks.REMEDY);
+    } else if (!isIntact) {
       problems.add("`gofka backup run --full` copies all records again.");
     }
     if (ageMs > maxAgeMs) {
@@ -86,7 +93,9 @@ final class VerifyBackup implements Callable<Integer> {
             .formatted(
                 BackupTimes.time(name),
                 age,
-                isIntact ? quick ? "has all its files" : "intact" : "DAMAGED",
+                isDamaged
+                    ? "DAMAGED"
+                    : isArchived ? "ARCHIVED" : quick ? "has all its files" : "intact",
                 Counts.of(point.topics().size(), "topic"),
                 Bytes.text(bytes));
     output.print(
@@ -95,6 +104,7 @@ final class VerifyBackup implements Callable<Integer> {
         BackupTimes.json(name)
             .put("ageMs", ageMs)
             .put("intact", isIntact)
+            .put("archived", isArchived)
             .put("tooOld", ageMs > maxAgeMs)
             .put("bytes", bytes)
             .put("problems", problems));
@@ -111,7 +121,10 @@ final class VerifyBackup implements Callable<Integer> {
     for (SavedTopic topic : point.topics()) {
       try {
         if (quick) {
-          bytes += chains.find(topic).stream().mapToLong(pack -> pack.object().sizeBytes()).sum();
+          bytes +=
+              chains.findReadable(topic).stream()
+                  .mapToLong(pack -> pack.object().sizeBytes())
+                  .sum();
         } else {
           chains.read(
               topic,
@@ -124,10 +137,15 @@ final class VerifyBackup implements Callable<Integer> {
               });
         }
       } catch (BackupException failure) {
-        if (failure.kind() != Kind.BACKUP_DAMAGED) {
+        if (failure.kind() == Kind.BACKUP_ARCHIVED) {
+          isArchived = true;
+          problems.add("The bucket has archived packs of topic '" + topic.name() + "'.");
+        } else if (failure.kind() == Kind.BACKUP_DAMAGED) {
+          isDamaged = true;
+          problems.add(failure.getMessage());
+        } else {
           throw failure;
         }
-        problems.add(failure.getMessage());
       }
     }
     return problems;

@@ -34,7 +34,35 @@ public interface Bucket extends AutoCloseable {
     ONE_LEVEL
   }
 
-  record Entry(String key, long sizeBytes, long modifiedTimestampMs) {}
+  /** Whether deleted and replaced objects stay as old versions. */
+  enum Versioning {
+    OFF,
+    ON,
+    /** The versions from before the suspension stay. */
+    SUSPENDED
+  }
+
+  /**
+   * @param storageClass as S3 names it
+   */
+  record Entry(String key, long sizeBytes, long modifiedTimestampMs, String storageClass) {
+    static final String STANDARD = "STANDARD";
+    static final String INTELLIGENT_TIERING = "INTELLIGENT_TIERING";
+
+    /** Intelligent-Tiering never moves a smaller object. */
+    private static final long MIN_TIERED_BYTES = 128 << 10;
+
+    public Entry(String key, long sizeBytes, long modifiedTimestampMs) {
+      this(key, sizeBytes, modifiedTimestampMs, STANDARD);
+    }
+
+    /** Only {@link Bucket#isArchived} is certain. */
+    public boolean mayBeArchived() {
+      return storageClass.equals("GLACIER")
+          || storageClass.equals("DEEP_ARCHIVE")
+          || (storageClass.equals(INTELLIGENT_TIERING) && sizeBytes >= MIN_TIERED_BYTES);
+    }
+  }
 
   /**
    * At most 1,000 objects and folders. It may be empty without being the last one.
@@ -84,6 +112,27 @@ public interface Bucket extends AutoCloseable {
 
   /** Also succeeds when there is no such object. */
   void delete(String key);
+
+  /**
+   * Whether the object must be restored from an archive before a get. The storage class doesn't
+   * tell: the object may have been restored, and some servers serve objects of every class.
+   */
+  default boolean isArchived(Entry object) {
+    try {
+      get(object.key(), 0, ByteBuffer.allocate(1));
+      return false;
+    } catch (BucketException failure) {
+      if (failure.isArchivedObject()) {
+        return true;
+      }
+      throw failure;
+    }
+  }
+
+  /** Needs the right s3:GetBucketVersioning, and some servers lack the call. */
+  default Versioning versioning() {
+    throw new BucketException("This bucket doesn't tell whether it keeps versions.");
+  }
 
   /**
    * Tries all four calls, with a small object that it deletes again.

@@ -11,6 +11,7 @@ public final class BucketException extends RuntimeException {
   private enum Kind {
     MISSING_OBJECT,
     SHORT_OBJECT,
+    ARCHIVED_OBJECT,
     OTHER
   }
 
@@ -38,6 +39,10 @@ public final class BucketException extends RuntimeException {
     return new BucketException(sentence, Kind.SHORT_OBJECT);
   }
 
+  public static BucketException archivedObject(String sentence) {
+    return new BucketException(sentence, Kind.ARCHIVED_OBJECT);
+  }
+
   /** A message in the form that is equal for repetitions of the same failure. */
   public static String withoutRequestId(String message) {
     return message.replaceAll("Request ID: [^,)]*", "");
@@ -51,5 +56,10 @@ public final class BucketException extends RuntimeException {
   /** Whether the bucket has answered that the object ends before the position of a get. */
   public boolean isShortObject() {
     return kind == Kind.SHORT_OBJECT;
+  }
+
+  /** Whether the bucket has answered that the object must first be restored from its archive. */
+  public boolean isArchivedObject() {
+    return kind == Kind.ARCHIVED_OBJECT;
   }
 }

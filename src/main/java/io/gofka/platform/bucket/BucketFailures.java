@@ -17,6 +17,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * @param proxy through which the call was sent
  */
 record BucketFailures(RemoteConfig config, BucketAddress address, Optional<HttpProxy> proxy) {
+  static final String VERSIONING = "question about versioning";
+
   BucketFailures through(Optional<HttpProxy> used) {
     return new BucketFailures(config, address, used);
   }
@@ -26,12 +28,18 @@ record BucketFailures(RemoteConfig config, BucketAddress address, Optional<HttpP
       return BucketException.missingObject(key);
     }
     String sentence = explain(action, key, refusal).getMessage() + refusal.quoted();
-    return refusal.code().equals("InvalidRange")
-        ? BucketException.shortObject(sentence)
-        : new BucketException(sentence);
+    return switch (refusal.code()) {
+      case "InvalidRange" -> BucketException.shortObject(sentence);
+      case "InvalidObjectState" -> BucketException.archivedObject(sentence);
+      default -> new BucketException(sentence);
+    };
   }
 
   private BucketException explain(String action, String key, Refusal refusal) {
+    if (action.equals(VERSIONING) && refusal.code().equals("AccessDenied")) {
+      return because(
+          "doesn't tell these keys whether it keeps versions", "allow them s3:GetBucketVersioning");
+    }
     if (refusal.isWrongRegion()) {
       return because(
           "is not in the region " + address.regions().get(0),

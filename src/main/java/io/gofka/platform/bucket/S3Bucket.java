@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -238,7 +239,9 @@ final class S3Bucket implements Bucket {
                           new Entry(
                               each.key().substring(skipped),
                               each.size(),
-                              each.lastModified().toEpochMilli()))
+                              each.lastModified().toEpochMilli(),
+                              Objects.requireNonNullElse(
+                                  each.storageClassAsString(), Entry.STANDARD)))
                   .toList(),
               page.commonPrefixes().stream().map(each -> each.prefix().substring(skipped)).toList(),
               required(page.isTruncated()) ? required(page.nextContinuationToken()) : NO_TOKEN);
@@ -259,6 +262,37 @@ final class S3Bucket implements Bucket {
         throw failed;
       }
     }
+  }
+
+  /** A get would move an object of Intelligent-Tiering back to the most expensive tier. */
+  @Override
+  public boolean isArchived(Entry object) {
+    if (!object.storageClass().equals(Entry.INTELLIGENT_TIERING)) {
+      return Bucket.super.isArchived(object);
+    }
+    String key = config.prefix() + object.key();
+    return call(
+        "get",
+        object.key(),
+        (s3, call) ->
+            s3.headObject(request -> request.bucket(config.bucket()).key(key)).archiveStatus()
+                != null);
+  }
+
+  @Override
+  public Versioning versioning() {
+    return call(
+        BucketFailures.VERSIONING,
+        "",
+        (s3, call) -> {
+          String status =
+              s3.getBucketVersioning(request -> request.bucket(config.bucket())).statusAsString();
+          return switch (Objects.requireNonNullElse(status, "")) {
+            case "Enabled" -> Versioning.ON;
+            case "Suspended" -> Versioning.SUSPENDED;
+            default -> Versioning.OFF;
+          };
+        });
   }
 
   @Override

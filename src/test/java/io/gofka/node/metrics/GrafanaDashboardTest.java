@@ -29,7 +29,10 @@ class GrafanaDashboardTest {
   @Test
   void everyMetricOfAnAlertHasAPanel() throws IOException {
     assertEquals(
-        Set.of("gofka_backup_complete_timestamp_seconds", "gofka_backup_info"),
+        Set.of(
+            "gofka_backup_archived",
+            "gofka_backup_complete_timestamp_seconds",
+            "gofka_backup_info"),
         without(ofRules(), ofPanels()));
   }
 

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
@@ -19,6 +21,8 @@ public class MemoryBucket implements Bucket {
   private record Stored(byte[] bytes, long timestampMs) {}
 
   private final NavigableMap<String, Stored> objects = new TreeMap<>();
+  private final Set<String> inGlacier = new HashSet<>();
+  private final Set<String> unreadable = new HashSet<>();
   private final LongSupplier timestampMs;
 
   public MemoryBucket() {
@@ -46,6 +50,9 @@ public class MemoryBucket implements Bucket {
   @Override
   public synchronized long get(String key, long position, ByteBuffer target) {
     byte[] bytes = stored(key).bytes();
+    if (unreadable.contains(key)) {
+      throw BucketException.archivedObject("The object " + key + " is archived.");
+    }
     if (position >= bytes.length) {
       throw BucketException.shortObject("The object " + key + " is shorter than expected.");
     }
@@ -74,7 +81,11 @@ public class MemoryBucket implements Bucket {
         folders.add(key.substring(0, slash + 1));
       } else {
         entries.add(
-            new Entry(key, object.getValue().bytes().length, object.getValue().timestampMs()));
+            new Entry(
+                key,
+                object.getValue().bytes().length,
+                object.getValue().timestampMs(),
+                inGlacier.contains(key) ? "GLACIER" : Entry.STANDARD));
       }
     }
     return new Page(entries, folders, NO_TOKEN);
@@ -83,6 +94,17 @@ public class MemoryBucket implements Bucket {
   @Override
   public synchronized void delete(String key) {
     objects.remove(key);
+  }
+
+  /** Moves the object to the storage class GLACIER. */
+  public synchronized void archive(String key) {
+    inGlacier.add(key);
+    unreadable.add(key);
+  }
+
+  /** The archived object can be read again, and keeps its storage class. */
+  public synchronized void restore(String key) {
+    unreadable.remove(key);
   }
 
   /** All keys, sorted. */

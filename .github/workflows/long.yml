@@ -1,4 +1,4 @@
-# Every test, with new seeds. Part 1 has the unit tests and simulations, and parts 2 and 3 the system tests.
+# Every test, with new seeds. .ci/run says what each part has.
 name: Long run
 
 on:
@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [1, 2, 3]
+        part: [unit, kafka, faults, copies, libraries, operations, deployment]
     runs-on: ubuntu-24.04
     timeout-minutes: 200
     steps:

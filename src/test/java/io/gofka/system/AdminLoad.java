@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * An administrator at the default settings, who goes through the life of one topic after the other.
  * Every error is kept: none may come while the cluster works.
  */
-final class AdminLoad implements AutoCloseable {
+public final class AdminLoad implements AutoCloseable {
 
   private final String bootstrap;
   private final String prefix;
@@ -31,7 +31,7 @@ final class AdminLoad implements AutoCloseable {
   private final Lock round = new ReentrantLock(true);
   private volatile boolean ended;
 
-  AdminLoad(String bootstrap, String prefix) {
+  public AdminLoad(String bootstrap, String prefix) {
     this.bootstrap = bootstrap;
     this.prefix = prefix;
     this.thread = new Thread(this::work, prefix + " admin");
@@ -52,7 +52,7 @@ final class AdminLoad implements AutoCloseable {
   }
 
   /** Does something while no call is under way. */
-  void betweenRounds(Runnable action) {
+  public void betweenRounds(Runnable action) {
     round.lock();
     try {
       action.run();
@@ -107,21 +107,21 @@ final class AdminLoad implements AutoCloseable {
                 == 2);
   }
 
-  int activeController() throws Exception {
+  public int activeController() throws Exception {
     try (Admin admin = KafkaClients.admin(bootstrap)) {
       return KafkaClients.get(admin.describeMetadataQuorum().quorumInfo()).leaderId();
     }
   }
 
   /** Waits until a whole round has been done from now on. */
-  void awaitProgress() {
+  public void awaitProgress() {
     int enough = rounds.get() + 2;
     Await.until(
         () -> "admin calls are answered; errors: " + errors(), () -> rounds.get() >= enough);
   }
 
   /** Ends after the round that has begun. */
-  List<String> endAndCheck() {
+  public List<String> endAndCheck() {
     close();
     return errors();
   }

@@ -28,24 +28,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A group member of the reactive client, without a consumer around it: it only remembers. */
-final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
+public final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   private final Vertx vertx;
   private final ClientLoop loop;
   private final Cluster cluster;
   private final GroupMember member;
 
   /** The partitions that it has, and where it was told to go on in them. */
-  final Map<TopicPartition, Long> positions = new ConcurrentSkipListMap<>();
+  public final Map<TopicPartition, Long> positions = new ConcurrentSkipListMap<>();
 
   /** All that has happened, in order. */
-  final List<String> events = new CopyOnWriteArrayList<>();
+  public final List<String> events = new CopyOnWriteArrayList<>();
 
-  volatile Throwable failure;
+  public volatile Throwable failure;
 
   private boolean ended;
 
   /** A member in a client of its own. */
-  ClientMember(
+  public ClientMember(
       String bootstrap,
       String group,
       Optional<String> instanceId,
@@ -56,7 +56,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   }
 
   /** A member that shares a client with others. */
-  ClientMember(
+  public ClientMember(
       Cluster cluster,
       String group,
       Optional<String> instanceId,
@@ -76,7 +76,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
     loop.run(member::join);
   }
 
-  static Cluster cluster(String bootstrap) {
+  public static Cluster cluster(String bootstrap) {
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     ClientLoop loop = new ClientLoop(vertx, ((VertxInternal) vertx).createEventLoopContext());
     return new Cluster(loop, List.of(HostPort.parse(bootstrap)), ClientSettings.defaults());
@@ -87,7 +87,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
     return new TreeSet<>(positions.keySet());
   }
 
-  Future<Void> commit(Map<TopicPartition, Long> offsets) {
+  public Future<Void> commit(Map<TopicPartition, Long> offsets) {
     return loop.call(() -> member.commit(points(offsets)));
   }
 
@@ -98,7 +98,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   }
 
   /** Moves on by so many records in each partition. */
-  Map<TopicPartition, Long> advance(long records) {
+  public Map<TopicPartition, Long> advance(long records) {
     Map<TopicPartition, Long> next = new TreeMap<>();
     positions.forEach((partition, offset) -> next.put(partition, offset + records));
     positions.putAll(next);
@@ -137,7 +137,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   }
 
   /** Leaves the group, unless it has done so or crashed. */
-  void leave() {
+  public void leave() {
     if (ended) {
       return;
     }
@@ -156,7 +156,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   }
 
   /** Vanishes without a word. */
-  void crash() {
+  public void crash() {
     ended = true;
     await(vertx.close());
     positions.clear();

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /** A distributed worker of Kafka Connect. */
-final class ConnectWorker {
+public final class ConnectWorker {
   private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
 
   private final FrameworkProcess worker;
   private final int restPort = Ports.free();
   private final HttpClient http = HttpClient.newHttpClient();
 
-  ConnectWorker() {
+  public ConnectWorker() {
     this(new FrameworkProcess("connect", MAIN));
   }
 
@@ -34,12 +34,12 @@ final class ConnectWorker {
     return new ConnectWorker(FrameworkProcess.withKafkasConnectors("connect", MAIN));
   }
 
-  FrameworkProcess process() {
+  public FrameworkProcess process() {
     return worker;
   }
 
   /** Starts the worker and does not wait. */
-  void launch(String bootstrap, Map<String, String> moreSettings) throws IOException {
+  public void launch(String bootstrap, Map<String, String> moreSettings) throws IOException {
     var settings = new HashMap<>(moreSettings);
     settings.put("bootstrap.servers", bootstrap);
     settings.put("group.id", "workers");
@@ -56,7 +56,7 @@ final class ConnectWorker {
   }
 
   /** Asks again while the worker starts or rebalances. */
-  void createConnector(String name, JsonObject settings) {
+  public void createConnector(String name, JsonObject settings) {
     var uri = URI.create("http://127.0.0.1:" + restPort + "/connectors/" + name + "/config");
     var request =
         HttpRequest.newBuilder(uri)

@@ -11,19 +11,19 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /** An idempotent producer of librdkafka, which writes 0, 1, 2, … to a topic with one partition. */
-final class CountingProducer implements AutoCloseable {
+public final class CountingProducer implements AutoCloseable {
   private static final String SCRIPT = "src/test/resources/librdkafka/counting_producer.py";
 
   private final String topic;
   private final ForkedProcess process;
 
-  CountingProducer(String bootstrap, String topic) {
+  public CountingProducer(String bootstrap, String topic) {
     this.topic = topic;
     this.process = ForkedProcess.start(List.of(Need.PYTHON, SCRIPT, bootstrap, topic));
   }
 
   /** Waits for the acknowledgement of a record that was sent after this call. */
-  void awaitWrite() {
+  public void awaitWrite() {
     long before = process.out().lines().count();
     Await.until(
         () -> "librdkafka writes: " + process.err(),
@@ -31,14 +31,14 @@ final class CountingProducer implements AutoCloseable {
     assertTrue(process.isAlive(), process::err);
   }
 
-  void assertNoRequestTimedOut() {
+  public void assertNoRequestTimedOut() {
     assertEquals(
         List.of(),
         process.err().lines().filter(line -> line.contains("Timed out ProduceRequest")).toList());
   }
 
   /** Ends the producer. */
-  void assertAllIsReadOnce(String bootstrap) {
+  public void assertAllIsReadOnce(String bootstrap) {
     process.kill();
     List<String> acknowledged = process.out().lines().toList();
     try (var consumer = KafkaClients.consumer(bootstrap, Map.of())) {

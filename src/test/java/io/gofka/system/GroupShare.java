@@ -4,7 +4,7 @@ import io.gofka.common.TopicPartition;
 import java.util.Set;
 
 /** A member of a consumer group, of whatever client. */
-interface GroupShare {
+public interface GroupShare {
   /** The partitions that it has now. */
   Set<TopicPartition> owned();
 }

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.errors.WakeupException;
 
 /** A member of Kafka's own client, which polls on a thread of its own and commits by itself. */
-final class JavaMember implements GroupShare, AutoCloseable {
+public final class JavaMember implements GroupShare, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final Consumer<String, String> consumer;
@@ -20,7 +20,7 @@ final class JavaMember implements GroupShare, AutoCloseable {
   private volatile Set<io.gofka.common.TopicPartition> owned = Set.of();
   private volatile Throwable failure;
 
-  JavaMember(String bootstrap, String group, String topic, Map<String, String> more) {
+  public JavaMember(String bootstrap, String group, String topic, Map<String, String> more) {
     Map<String, String> settings = new HashMap<>();
     settings.put("group.id", group);
     if (!"consumer".equals(more.get("group.protocol"))) { // There, the broker chooses it.
@@ -62,7 +62,7 @@ final class JavaMember implements GroupShare, AutoCloseable {
     return owned;
   }
 
-  Throwable failure() {
+  public Throwable failure() {
     return failure;
   }
 
@@ -71,7 +71,7 @@ final class JavaMember implements GroupShare, AutoCloseable {
     leave();
   }
 
-  void leave() {
+  public void leave() {
     consumer.wakeup();
     end.join();
   }

@@ -44,11 +44,11 @@ public final class KafkaClients {
   private KafkaClients() {}
 
   /** A topic or group name nobody has used. */
-  static String fresh(String prefix) {
+  public static String fresh(String prefix) {
     return prefix + "-" + NEXT_NAME.incrementAndGet();
   }
 
-  static Admin admin(String bootstrap) {
+  public static Admin admin(String bootstrap) {
     return adminWith(Map.of("bootstrap.servers", bootstrap));
   }
 
@@ -64,7 +64,8 @@ public final class KafkaClients {
         common(bootstrap, settings), new StringSerializer(), new StringSerializer());
   }
 
-  static Producer<byte[], byte[]> bytesProducer(String bootstrap, Map<String, String> settings) {
+  public static Producer<byte[], byte[]> bytesProducer(
+      String bootstrap, Map<String, String> settings) {
     return new KafkaProducer<>(
         common(bootstrap, settings), new ByteArraySerializer(), new ByteArraySerializer());
   }
@@ -75,7 +76,8 @@ public final class KafkaClients {
         consumerSettings(bootstrap, settings), new StringDeserializer(), new StringDeserializer());
   }
 
-  static Consumer<byte[], byte[]> bytesConsumer(String bootstrap, Map<String, String> settings) {
+  public static Consumer<byte[], byte[]> bytesConsumer(
+      String bootstrap, Map<String, String> settings) {
     return new KafkaConsumer<>(
         consumerSettings(bootstrap, settings),
         new ByteArrayDeserializer(),
@@ -101,7 +103,7 @@ public final class KafkaClients {
   }
 
   /** Creates a topic with one replica. */
-  static TopicPartition createTopic(
+  public static TopicPartition createTopic(
       Admin admin, String topic, int partitions, Map<String, String> configs) throws Exception {
     var newTopic = new NewTopic(topic, partitions, (short) 1).configs(configs);
     get(admin.createTopics(List.of(newTopic)).all());
@@ -120,7 +122,7 @@ public final class KafkaClients {
     Await.until(topic + " is led", () -> get(admin.listOffsets(ends).all()) != null);
   }
 
-  static TopicPartition createTopic(Admin admin, String topic) throws Exception {
+  public static TopicPartition createTopic(Admin admin, String topic) throws Exception {
     return createTopic(admin, topic, 1, Map.of());
   }
 
@@ -129,7 +131,7 @@ public final class KafkaClients {
   }
 
   /** The failure of a future that must not succeed. */
-  static Throwable failureOf(KafkaFuture<?> future) throws Exception {
+  public static Throwable failureOf(KafkaFuture<?> future) throws Exception {
     try {
       throw new AssertionError("succeeded with " + get(future));
     } catch (ExecutionException failed) {
@@ -138,7 +140,7 @@ public final class KafkaClients {
   }
 
   /** Sends values in order, without keys, to partition 0 and waits until all are acknowledged. */
-  static void send(Producer<String, String> producer, TopicPartition to, List<String> values)
+  public static void send(Producer<String, String> producer, TopicPartition to, List<String> values)
       throws Exception {
     var pending = new ArrayList<java.util.concurrent.Future<?>>();
     for (String value : values) {
@@ -151,14 +153,15 @@ public final class KafkaClients {
   }
 
   /** Sends values with a producer of its own. */
-  static void send(String bootstrap, TopicPartition to, List<String> values) throws Exception {
+  public static void send(String bootstrap, TopicPartition to, List<String> values)
+      throws Exception {
     try (var producer = producer(bootstrap, Map.of())) {
       send(producer, to, values);
     }
   }
 
   /** {@code prefix0, prefix1, …}. */
-  static List<String> values(String prefix, int count) {
+  public static List<String> values(String prefix, int count) {
     var values = new ArrayList<String>(count);
     for (int i = 0; i < count; i++) {
       values.add(prefix + i);
@@ -167,7 +170,7 @@ public final class KafkaClients {
   }
 
   /** Polls until {@code count} records have come. */
-  static <K, V> List<ConsumerRecord<K, V>> read(Consumer<K, V> consumer, int count) {
+  public static <K, V> List<ConsumerRecord<K, V>> read(Consumer<K, V> consumer, int count) {
     var records = new ArrayList<ConsumerRecord<K, V>>(count);
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (records.size() < count) {
@@ -180,7 +183,7 @@ public final class KafkaClients {
   }
 
   /** Reads a partition from its start with a consumer of its own. */
-  static List<ConsumerRecord<String, String>> readAll(
+  public static List<ConsumerRecord<String, String>> readAll(
       String bootstrap, TopicPartition from, int count) {
     try (var consumer = consumer(bootstrap, Map.of())) {
       consumer.assign(List.of(from));
@@ -189,11 +192,11 @@ public final class KafkaClients {
     }
   }
 
-  static <K, V> List<V> valuesOf(Collection<ConsumerRecord<K, V>> records) {
+  public static <K, V> List<V> valuesOf(Collection<ConsumerRecord<K, V>> records) {
     return records.stream().map(ConsumerRecord::value).toList();
   }
 
-  static byte[] bytes(String text) {
+  public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -23,19 +23,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A Prometheus server on 127.0.0.1 that scrapes nodes and evaluates rules once a second. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final String address = "127.0.0.1:" + Ports.free();
   private final ForkedProcess process;
 
   /** One series of a query's result. */
-  record Series(JsonObject labels, double value) {}
+  public record Series(JsonObject labels, double value) {}
 
   /**
    * @param targets {@code host:port} of the nodes
    */
-  Prometheus(Path folder, List<String> targets, String rules) throws IOException {
+  public Prometheus(Path folder, List<String> targets, String rules) throws IOException {
     Files.writeString(folder.resolve("rules.yaml"), rules);
     Path config =
         Files.writeString(
@@ -59,12 +59,12 @@ final class Prometheus implements AutoCloseable {
   }
 
   /** Runs {@code promtool check}, which must find nothing. */
-  static void check(Path in, String... what) {
+  public static void check(Path in, String... what) {
     promtool(in, "check", what);
   }
 
   /** Runs a command of {@code promtool}, which must succeed. */
-  static void promtool(Path in, String name, String... what) {
+  public static void promtool(Path in, String name, String... what) {
     List<String> command = Stream.concat(Stream.of("promtool", name), Stream.of(what)).toList();
     try (var promtool = ForkedProcess.start(command, Map.of(), in)) {
       var result = promtool.await(LIMIT);
@@ -72,11 +72,11 @@ final class Prometheus implements AutoCloseable {
     }
   }
 
-  void awaitReady() {
+  public void awaitReady() {
     Await.until(process::err, () -> process.err().contains("Server is ready"));
   }
 
-  List<Series> query(String expression) throws IOException, InterruptedException {
+  public List<Series> query(String expression) throws IOException, InterruptedException {
     String answer = get(address, "/api/v1/query?query=" + URLEncoder.encode(expression, UTF_8));
     JsonArray result = new JsonObject(answer).getJsonObject("data").getJsonArray("result");
     return IntStream.range(0, result.size())
@@ -90,7 +90,7 @@ final class Prometheus implements AutoCloseable {
   }
 
   /** The body of an answer that must have the status 200. */
-  static String get(String address, String path) throws IOException, InterruptedException {
+  public static String get(String address, String path) throws IOException, InterruptedException {
     HttpResponse<String> answer =
         HTTP.send(
             HttpRequest.newBuilder(URI.create("http://" + address + path)).build(),

@@ -36,7 +36,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * {@link History}.
  */
 public final class ReplicatedLoad implements AutoCloseable {
-  static final int PARTITIONS = 4;
+  public static final int PARTITIONS = 4;
   private static final short REPLICAS = 3;
   private static final int MEMBERS = 2;
 
@@ -62,7 +62,7 @@ public final class ReplicatedLoad implements AutoCloseable {
   /**
    * @param codecs one producer for each
    */
-  ReplicatedLoad(String bootstrap, String topic, List<String> codecs) {
+  public ReplicatedLoad(String bootstrap, String topic, List<String> codecs) {
     this(Map.of("bootstrap.servers", bootstrap), topic, codecs);
   }
 
@@ -75,11 +75,11 @@ public final class ReplicatedLoad implements AutoCloseable {
     this.codecs = List.copyOf(codecs);
   }
 
-  History history() {
+  public History history() {
     return history;
   }
 
-  String topic() {
+  public String topic() {
     return topic;
   }
 
@@ -203,7 +203,7 @@ public final class ReplicatedLoad implements AutoCloseable {
   }
 
   /** Waits until all replicas of all partitions are in sync. */
-  void awaitInSync() {
+  public void awaitInSync() {
     try (Admin admin = admin()) {
       Await.until(
           "all replicas are in sync",
@@ -217,7 +217,7 @@ public final class ReplicatedLoad implements AutoCloseable {
   }
 
   /** Compares the offsets of the group with what its members were promised. */
-  void checkCommits() throws Exception {
+  public void checkCommits() throws Exception {
     var promised = new HashMap<Integer, Long>();
     for (int p = 0; p < PARTITIONS; p++) {
       promised.put(p, history.committed(p));
@@ -244,7 +244,7 @@ public final class ReplicatedLoad implements AutoCloseable {
     return endConsumersAndCheck();
   }
 
-  void endProducers() throws InterruptedException {
+  public void endProducers() throws InterruptedException {
     sending = false;
     end(producers);
   }
@@ -254,7 +254,7 @@ public final class ReplicatedLoad implements AutoCloseable {
    *
    * @return the number of records
    */
-  long readBack() throws Exception {
+  public long readBack() throws Exception {
     ends.clear();
     try (Admin admin = admin()) {
       var asked = new HashMap<TopicPartition, OffsetSpec>();
@@ -289,7 +289,7 @@ public final class ReplicatedLoad implements AutoCloseable {
   }
 
   /** Waits until all consumers have got what was read back, and compares. */
-  List<String> endConsumersAndCheck() throws Exception {
+  public List<String> endConsumersAndCheck() throws Exception {
     Await.until(
         () -> "the group has got everything; errors: " + history.surfaced(),
         () ->
@@ -310,7 +310,7 @@ public final class ReplicatedLoad implements AutoCloseable {
     }
   }
 
-  String group() {
+  public String group() {
     return topic + "-group";
   }
 

@@ -5,6 +5,7 @@ import static io.gofka.system.KafkaClients.get;
 
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,49 +27,62 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A topic and a share group of the same name, used through kafka-clients. */
-final class ShareQueue implements AutoCloseable {
-  static final Map<String, String> EXPLICIT = Map.of("share.acknowledgement.mode", "explicit");
-  static final Duration POLL = Duration.ofMillis(100);
+public final class ShareQueue implements AutoCloseable {
+  public static final Map<String, String> EXPLICIT =
+      Map.of("share.acknowledgement.mode", "explicit");
+  public static final Duration POLL = Duration.ofMillis(100);
 
-  final String name;
-  final Admin admin;
+  public final String name;
+  public final Admin admin;
   private final String bootstrap;
   private final List<ShareConsumer<String, String>> members = new ArrayList<>();
 
   /** Creates neither topic nor group. */
-  ShareQueue(String bootstrap) {
+  public ShareQueue(String bootstrap) {
     this.name = KafkaClients.fresh("queue");
     this.bootstrap = bootstrap;
     this.admin = KafkaClients.admin(bootstrap);
   }
 
+  /** Members get their partitions within a fraction of a second. */
+  public static BrokerSettings quick(BrokerSettings settings) {
+    return settings
+        .with("group.share.min.heartbeat.interval.ms", "100")
+        .with("group.share.heartbeat.interval.ms", "100")
+        .with("group.share.assignment.interval.ms", "0")
+        .with("group.share.min.record.lock.duration.ms", "1000")
+        .with("group.share.max.record.lock.duration.ms", "3600000")
+        .with("group.share.record.lock.duration.ms", "3600000") // Only tests let locks expire.
+        .with("share.coordinator.state.topic.num.partitions", "3");
+  }
+
   /** Creates the topic with one partition, and lets the group start at its first record. */
-  ShareQueue create(Map<String, String> topicSettings) throws Exception {
+  public ShareQueue create(Map<String, String> topicSettings) throws Exception {
     KafkaClients.createTopic(admin, name, 1, topicSettings);
     return set("share.auto.offset.reset", "earliest");
   }
 
   /** Changes a setting of the group. */
-  ShareQueue set(String key, String value) throws Exception {
+  public ShareQueue set(String key, String value) throws Exception {
     var group = new ConfigResource(ConfigResource.Type.GROUP, name);
     var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
     get(admin.incrementalAlterConfigs(Map.of(group, List.of(change))).all());
     return this;
   }
 
-  TopicPartition partition() {
+  public TopicPartition partition() {
     return new TopicPartition(name, 0);
   }
 
   /** Appends the values as one batch. */
-  void send(String... values) throws Exception {
+  public void send(String... values) throws Exception {
     try (var producer = KafkaClients.producer(bootstrap, Map.of("linger.ms", "10000"))) {
       KafkaClients.send(producer, partition(), List.of(values));
     }
   }
 
   /** Explicit acknowledgement, and at most this number of records for each poll. */
-  static Map<String, String> atMost(int records) {
+  public static Map<String, String> atMost(int records) {
     return Map.of(
         "share.acknowledgement.mode", "explicit",
         "share.acquire.mode", "record_limit",
@@ -76,13 +90,13 @@ final class ShareQueue implements AutoCloseable {
   }
 
   /** A subscribed member, which is closed with the queue. */
-  ShareConsumer<String, String> member(Map<String, String> settings) {
+  public ShareConsumer<String, String> member(Map<String, String> settings) {
     var member = subscribe(bootstrap, name, settings);
     members.add(member);
     return member;
   }
 
-  static ShareConsumer<String, String> subscribe(
+  public static ShareConsumer<String, String> subscribe(
       String bootstrap, String name, Map<String, String> settings) {
     var all = new HashMap<String, Object>();
     all.put("bootstrap.servers", bootstrap);
@@ -99,7 +113,7 @@ final class ShareQueue implements AutoCloseable {
    * The records of one long poll. Each poll asks for a fetch, so after several short ones the
    * member may acquire further records in the background, which a test expects elsewhere.
    */
-  static List<ConsumerRecord<String, String>> next(ShareConsumer<String, String> member) {
+  public static List<ConsumerRecord<String, String>> next(ShareConsumer<String, String> member) {
     var records = new ArrayList<ConsumerRecord<String, String>>();
     member.poll(LIMIT).forEach(records::add);
     if (records.isEmpty()) {
@@ -109,7 +123,7 @@ final class ShareQueue implements AutoCloseable {
   }
 
   /** Polls and accepts until this number of records has come; the member must be explicit. */
-  static List<ConsumerRecord<String, String>> accept(
+  public static List<ConsumerRecord<String, String>> accept(
       ShareConsumer<String, String> member, int count) {
     var all = new ArrayList<ConsumerRecord<String, String>>();
     while (all.size() < count) {
@@ -121,7 +135,7 @@ final class ShareQueue implements AutoCloseable {
   }
 
   /** Returns when the broker has confirmed the acknowledgements. */
-  static void acknowledge(
+  public static void acknowledge(
       ShareConsumer<String, String> member,
       List<ConsumerRecord<String, String>> records,
       Function<ConsumerRecord<String, String>, AcknowledgeType> type) {
@@ -133,21 +147,21 @@ final class ShareQueue implements AutoCloseable {
   }
 
   /** Sends the acknowledgements; returns the error of one of their partitions. */
-  static Optional<Exception> commit(ShareConsumer<String, String> member) {
+  public static Optional<Exception> commit(ShareConsumer<String, String> member) {
     return member.commitSync(LIMIT).values().stream()
         .<Exception>flatMap(Optional::stream)
         .findFirst();
   }
 
   /** For each record its value, {@code #} and its delivery count. */
-  static List<String> deliveries(List<ConsumerRecord<String, String>> records) {
+  public static List<String> deliveries(List<ConsumerRecord<String, String>> records) {
     return records.stream()
         .map(record -> record.value() + "#" + record.deliveryCount().orElseThrow())
         .toList();
   }
 
   /** The group's start offsets by partition, as far as it has any. */
-  Map<Integer, Long> startOffsets() throws Exception {
+  public Map<Integer, Long> startOffsets() throws Exception {
     var listed = admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()));
     var offsets = new TreeMap<Integer, Long>();
     get(listed.partitionsToOffsetInfo(name))
@@ -161,7 +175,7 @@ final class ShareQueue implements AutoCloseable {
   }
 
   /** Waits until the group is done with all records of partition 0 below this offset. */
-  void awaitStartOffset(long offset) {
+  public void awaitStartOffset(long offset) {
     if (Broker.testsApacheKafka()) {
       return; // It stores a new start offset only with the next change.
     }

@@ -67,7 +67,7 @@ public final class Shell {
   }
 
   /** Starts a command without a shell around it, so that it gets the signals itself. */
-  ForkedProcess startAlone(String... words) {
+  public ForkedProcess startAlone(String... words) {
     var command = new ArrayList<>(GofkaProcess.shortLived(HEAP, List.of(), words));
     command.addAll(List.of("--bootstrap", bootstrap));
     return ForkedProcess.start(command);

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Writes input in numbered steps at a slow pace, so that there is work whenever a fault comes. */
-final class SteadyInput implements AutoCloseable {
+public final class SteadyInput implements AutoCloseable {
   private static final int PAUSE_MS = 50;
 
   /** Longer than any test: no send is given up, so each is in its topic exactly once. */
@@ -26,7 +26,8 @@ final class SteadyInput implements AutoCloseable {
   private final AtomicReference<Exception> failure = new AtomicReference<>();
   private final Producer<String, String> producer;
 
-  SteadyInput(String bootstrap, IntFunction<List<ProducerRecord<String, String>>> recordsOfStep) {
+  public SteadyInput(
+      String bootstrap, IntFunction<List<ProducerRecord<String, String>>> recordsOfStep) {
     producer =
         KafkaClients.producer(
             bootstrap, Map.of("delivery.timeout.ms", NEVER_MS, "max.block.ms", NEVER_MS));
@@ -48,12 +49,12 @@ final class SteadyInput implements AutoCloseable {
   }
 
   /** The number of steps that have begun. */
-  int steps() {
+  public int steps() {
     return steps.get();
   }
 
   /** Ends the input, and returns the number of steps. All their records are acknowledged. */
-  int finish() throws InterruptedException {
+  public int finish() throws InterruptedException {
     thread.shutdown();
     if (!thread.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       throw new AssertionError("step " + steps + " of the input is not acknowledged");

@@ -25,38 +25,38 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
 /** Partition 0 of a tiered topic, as Kafka's admin client and the bucket show it. */
-record TieredTopic(String name, Admin admin, Bucket bucket) {
+public record TieredTopic(String name, Admin admin, Bucket bucket) {
   /** Each record is uploaded at once, and then leaves the disk. */
-  static final Map<String, String> ONLY_IN_THE_BUCKET =
+  public static final Map<String, String> ONLY_IN_THE_BUCKET =
       Map.of(
           "remote.storage.enable", "true",
           "gofka.remote.upload.ms", "1",
           "local.retention.ms", "1",
           "retention.ms", "-1");
 
-  TopicPartition partition() {
+  public TopicPartition partition() {
     return new TopicPartition(name, 0);
   }
 
-  long offset(OffsetSpec spec) throws Exception {
+  public long offset(OffsetSpec spec) throws Exception {
     return get(admin.listOffsets(Map.of(partition(), spec)).partitionResult(partition())).offset();
   }
 
-  void awaitOffset(OffsetSpec spec, long expected) {
+  public void awaitOffset(OffsetSpec spec, long expected) {
     long[] seen = {-1};
     Await.until(
         () -> "%s of %s is %s, not %s".formatted(spec.getClass(), name, expected, seen[0]),
         () -> (seen[0] = offset(spec)) == expected);
   }
 
-  void set(String key, String value) throws Exception {
+  public void set(String key, String value) throws Exception {
     var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
     var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
     get(admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all());
   }
 
   /** Of all folders that a topic of this name has had. */
-  Set<String> keys() {
+  public Set<String> keys() {
     Set<String> keys = new TreeSet<>();
     String token = Bucket.NO_TOKEN;
     do {
@@ -68,7 +68,7 @@ record TieredTopic(String name, Admin admin, Bucket bucket) {
     return keys;
   }
 
-  ObjectKey newestManifest() {
+  public ObjectKey newestManifest() {
     return keys().stream()
         .flatMap(key -> ObjectKey.parse(key).stream())
         .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST)
@@ -77,7 +77,7 @@ record TieredTopic(String name, Admin admin, Bucket bucket) {
   }
 
   /** The objects that the newest manifest doesn't name. */
-  Set<String> orphans() {
+  public Set<String> orphans() {
     Set<String> orphans = keys();
     ObjectKey manifest = newestManifest();
     orphans.remove(manifest.toString());
@@ -88,7 +88,7 @@ record TieredTopic(String name, Admin admin, Bucket bucket) {
   }
 
   /** Apache Kafka's classes read the pieces. A failure names the first record that differs. */
-  void assertUploaded(List<String> expected) {
+  public void assertUploaded(List<String> expected) {
     List<String> values = new ArrayList<>();
     for (Piece piece : TierObjects.manifest(bucket, newestManifest()).pieces()) {
       ByteBuffer bytes = ByteBuffer.allocate(piece.sizeBytes());

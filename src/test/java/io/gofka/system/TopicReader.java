@@ -36,7 +36,7 @@ public final class TopicReader implements AutoCloseable {
     return new TopicReader(bootstrap, topic, partitions, "read_uncommitted");
   }
 
-  static List<TopicPartition> partitionsOf(String topic, int partitions) {
+  public static List<TopicPartition> partitionsOf(String topic, int partitions) {
     return IntStream.range(0, partitions).mapToObj(p -> new TopicPartition(topic, p)).toList();
   }
 
@@ -47,7 +47,7 @@ public final class TopicReader implements AutoCloseable {
   }
 
   /** Reads all that can be read now, and returns all records so far. */
-  List<ConsumerRecord<String, String>> readToEnd() {
+  public List<ConsumerRecord<String, String>> readToEnd() {
     Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment(), LIMIT);
     Await.until(
         "the reader is at " + ends,

@@ -3,6 +3,9 @@
  * and tools. With {@code -Dgofka.peer=kafka} the same tests run against Apache Kafka, which shows
  * that they ask for what Kafka does.
  *
+ * <p>Each subject has a folder, which {@code .ci/run} assigns to a part of the long run. This
+ * folder has only the clients and loads that several subjects use.
+ *
  * <p>Where to begin for each counterpart:
  *
  * <ul>

@@ -11,8 +11,11 @@ import io.gofka.system.process.ForkedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,10 +41,10 @@ class CiScriptTest {
   @CsvSource({
     "-q, install check mvnw site",
     "-Dgofka.long=false, install check mvnw site",
-    "-Dgofka.long, install check mvnw mvnw mvnw site",
-    "-Dgofka.long=true -Dgofka.sim.minutes=450, install check mvnw mvnw mvnw site",
-    "-Dgofka.part=1 -Dgofka.long=true, install check mvnw",
-    "-Dgofka.long=true -Dgofka.part=3, install check mvnw site"
+    "-Dgofka.long, install check mvnw mvnw mvnw mvnw mvnw mvnw mvnw site",
+    "-Dgofka.long=true -Dgofka.sim.minutes=450, install check mvnw mvnw mvnw mvnw mvnw mvnw mvnw site",
+    "-Dgofka.part=unit -Dgofka.long=true, install check mvnw",
+    "-Dgofka.long=true -Dgofka.part=deployment, install check mvnw site"
   })
   void optionsChooseTheSteps(String options, String steps) {
     ForkedProcess.Result result = run(options);
@@ -52,8 +55,8 @@ class CiScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-Dgofka.part=4, gofka.part must be 1",
-    "-Dgofka.part=2 -Dgofka.part=3, gofka.part may be given only once",
+    "-Dgofka.part=2, gofka.part must be one of: unit kafka",
+    "-Dgofka.part=unit -Dgofka.part=kafka, gofka.part may be given only once",
     "-Dgofka.long=yes, gofka.long must be true or false",
     "-Dgofka.sim.minutes=2h, gofka.sim.minutes must be a whole number"
   })
@@ -63,6 +66,29 @@ class CiScriptTest {
     assertEquals(2, result.exitCode());
     assertEquals("", result.out());
     assertTrue(result.err().contains(message), result::err);
+  }
+
+  @Test
+  void everySystemTestIsInExactlyOnePart() throws IOException {
+    Files.writeString(project.resolve("mvnw"), "#!/bin/sh\necho \"$@\"\n");
+    Path sources = Path.of("src/test/java");
+    List<PathMatcher> parts =
+        Pattern.compile("-Dtest.system.classes=(\\S+)")
+            .matcher(run("-Dgofka.long").out())
+            .results()
+            .map(option -> "glob:{" + option.group(1).replace("**/*", "**") + "}")
+            .map(sources.getFileSystem()::getPathMatcher)
+            .toList();
+
+    try (Stream<Path> files = Files.walk(sources)) {
+      assertEquals(
+          List.of(),
+          files
+              .map(sources::relativize)
+              .filter(file -> file.toString().endsWith("IT.java"))
+              .filter(test -> parts.stream().filter(part -> part.matches(test)).count() != 1)
+              .toList());
+    }
   }
 
   @Test

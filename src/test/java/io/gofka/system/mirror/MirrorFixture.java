@@ -16,20 +16,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A source and a target that run, and {@code gofka mirror} at the target. */
-final class MirrorFixture implements AutoCloseable {
-  static final BrokerSettings SOURCE = BrokerSettings.named("mirror-source");
-  static final BrokerSettings TARGET = BrokerSettings.named("mirror-target");
+public final class MirrorFixture implements AutoCloseable {
+  public static final BrokerSettings SOURCE = BrokerSettings.named("mirror-source");
+  public static final BrokerSettings TARGET = BrokerSettings.named("mirror-target");
 
-  final Side source;
-  final Side target;
+  public final Side source;
+  public final Side target;
 
   /** One broker of Apache Kafka and one of Gofka. */
-  MirrorFixture() {
+  public MirrorFixture() {
     this(new Side(new ApacheKafkaProcess(SOURCE)), new Side(new GofkaProcess(TARGET)));
   }
 
   /** Starts the brokers of both sides. */
-  MirrorFixture(Side source, Side target) {
+  public MirrorFixture(Side source, Side target) {
     this.source = source;
     this.target = target;
     List<Broker> all = Stream.concat(target.nodes().stream(), source.nodes().stream()).toList();
@@ -44,7 +44,7 @@ final class MirrorFixture implements AutoCloseable {
   }
 
   /** Runs {@code gofka mirror WORDS} to its end, whatever that is. */
-  ForkedProcess.Result run(String... words) {
+  public ForkedProcess.Result run(String... words) {
     var command = new ArrayList<>(GofkaProcess.shortLived("200m", List.of(), "mirror"));
     command.addAll(List.of(words));
     command.addAll(List.of("--bootstrap", target.bootstrap()));

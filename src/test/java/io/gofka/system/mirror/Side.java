@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** The source or the target of a mirror: its brokers, and Kafka's clients for them. */
-final class Side implements AutoCloseable {
+public final class Side implements AutoCloseable {
   /** What a consumer sees of a record, but for the leader epoch. */
   record Seen(
       int partition, long offset, String timestamp, String key, String value, String headers) {
@@ -53,13 +53,13 @@ final class Side implements AutoCloseable {
   private Admin admin;
 
   /** Brokers that have not been started, and the properties that their clients need. */
-  Side(Iterable<? extends Broker> nodes, Map<String, String> login) {
+  public Side(Iterable<? extends Broker> nodes, Map<String, String> login) {
     this.nodes = new ArrayList<>();
     nodes.forEach(this.nodes::add);
     this.login = login;
   }
 
-  Side(Broker only) {
+  public Side(Broker only) {
     this(List.of(only), Map.of());
   }
 
@@ -67,18 +67,18 @@ final class Side implements AutoCloseable {
     return nodes;
   }
 
-  String bootstrap() {
+  public String bootstrap() {
     return nodes.stream().map(Broker::bootstrap).collect(Collectors.joining(","));
   }
 
-  Admin admin() {
+  public Admin admin() {
     if (admin == null) {
       admin = Admin.create(new HashMap<>(loggedIn(Map.of("bootstrap.servers", bootstrap()))));
     }
     return admin;
   }
 
-  Producer<String, String> producer(Map<String, String> settings) {
+  public Producer<String, String> producer(Map<String, String> settings) {
     return KafkaClients.producer(bootstrap(), loggedIn(settings));
   }
 
@@ -93,7 +93,8 @@ final class Side implements AutoCloseable {
   }
 
   /** Creates a topic with a replica on each broker, and waits until its partitions are led. */
-  void createTopic(String name, int partitions, Map<String, String> settings) throws Exception {
+  public void createTopic(String name, int partitions, Map<String, String> settings)
+      throws Exception {
     var topic = new NewTopic(name, partitions, (short) nodes.size()).configs(settings);
     get(admin().createTopics(List.of(topic)).all());
     Await.until(name + " is led", () -> ends(name).size() == partitions);
@@ -104,7 +105,7 @@ final class Side implements AutoCloseable {
   }
 
   /** High watermarks by partition. */
-  Map<Integer, Long> ends(String topic) throws Exception {
+  public Map<Integer, Long> ends(String topic) throws Exception {
     var asked = new HashMap<TopicPartition, OffsetSpec>();
     partitions(topic)
         .forEach(p -> asked.put(new TopicPartition(topic, p.partition()), OffsetSpec.latest()));
@@ -115,7 +116,7 @@ final class Side implements AutoCloseable {
   }
 
   /** Of partition 0. */
-  Broker leader(String topic) throws Exception {
+  public Broker leader(String topic) throws Exception {
     return nodes.get(partitions(topic).get(0).leader().id() - 1);
   }
 
@@ -131,19 +132,19 @@ final class Side implements AutoCloseable {
     get(admin().incrementalAlterConfigs(Map.of(resource, change)).all());
   }
 
-  String setting(String topic, String key) throws Exception {
+  public String setting(String topic, String key) throws Exception {
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     return get(admin().describeConfigs(List.of(resource)).all()).get(resource).get(key).value();
   }
 
   /** In partition 0. */
-  void deleteBefore(String topic, long offset) throws Exception {
+  public void deleteBefore(String topic, long offset) throws Exception {
     var records = Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset));
     get(admin().deleteRecords(records).all());
   }
 
   /** One batch for each partition, from a producer of its own. */
-  void send(Map<String, String> settings, String topic, int records) {
+  public void send(Map<String, String> settings, String topic, int records) {
     var lingering = new HashMap<>(settings);
     lingering.put("linger.ms", "20000");
     try (var producer = producer(lingering)) {
@@ -152,7 +153,7 @@ final class Side implements AutoCloseable {
   }
 
   /** Sends the keys k0, k1, … to each partition, and waits until they are acknowledged. */
-  static void send(Producer<String, String> producer, String topic, int records) {
+  public static void send(Producer<String, String> producer, String topic, int records) {
     var sent = new ArrayList<Future<RecordMetadata>>();
     for (PartitionInfo partition : producer.partitionsFor(topic)) {
       for (int i = 0; i < records; i++) {
@@ -171,7 +172,7 @@ final class Side implements AutoCloseable {
   }
 
   /** All records of a topic, by partition and offset; none if there is no such topic. */
-  List<Seen> read(String topic, String isolation) {
+  public List<Seen> read(String topic, String isolation) {
     var settings = new HashMap<>(Map.of("isolation.level", isolation, "fetch.max.wait.ms", "10"));
     settings.put("allow.auto.create.topics", "false");
     try (var consumer = consumer(settings)) {

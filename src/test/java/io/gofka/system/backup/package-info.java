@@ -1,0 +1,2 @@
+/** Online backups, cold backups, and their restore. */
+package io.gofka.system.backup;

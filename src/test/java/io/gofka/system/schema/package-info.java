@@ -1,0 +1,2 @@
+/** The schema registry and schema validation. */
+package io.gofka.system.schema;

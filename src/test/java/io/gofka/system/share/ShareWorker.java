@@ -1,0 +1,102 @@
+package io.gofka.system.share;
+
+import static io.gofka.support.Hang.LIMIT;
+
+import io.gofka.system.ShareQueue;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+
+/**
+ * A member of a share group in a thread of its own. It releases poison records, accepts all others,
+ * and notes what it was given and which accepts the broker has confirmed.
+ */
+final class ShareWorker implements AutoCloseable {
+  /** One delivery of a record. */
+  record Delivery(String value, int count) {
+    static Delivery of(ConsumerRecord<String, String> record) {
+      return new Delivery(record.value(), record.deliveryCount().orElseThrow());
+    }
+
+    /** From the text of {@link ShareQueue#deliveries}. */
+    static Delivery parse(String text) {
+      int mark = text.lastIndexOf('#');
+      return new Delivery(text.substring(0, mark), Integer.parseInt(text.substring(mark + 1)));
+    }
+  }
+
+  final Queue<Delivery> delivered = new ConcurrentLinkedQueue<>();
+  final Queue<Delivery> confirmed = new ConcurrentLinkedQueue<>();
+
+  /** What the client has thrown; it is expected to hide all outages. */
+  final Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
+
+  /** Number of confirmed commits by partition. */
+  final Map<Integer, Integer> commits = new ConcurrentHashMap<>();
+
+  private final Predicate<String> isPoison;
+  private final Thread thread;
+  private volatile boolean stopping;
+
+  ShareWorker(String bootstrap, String queue, Predicate<String> isPoison) {
+    this.isPoison = isPoison;
+    this.thread = new Thread(() -> run(bootstrap, queue), "share-worker");
+    thread.start();
+  }
+
+  private void run(String bootstrap, String queue) {
+    while (!stopping) {
+      try (var member = ShareQueue.subscribe(bootstrap, queue, ShareQueue.EXPLICIT)) {
+        while (!stopping) {
+          work(member, member.poll(ShareQueue.POLL));
+        }
+      } catch (RuntimeException failure) {
+        failures.add(failure);
+      }
+    }
+  }
+
+  private void work(ShareConsumer<String, String> member, ConsumerRecords<String, String> records) {
+    if (records.isEmpty()) {
+      return;
+    }
+    for (var record : records) {
+      delivered.add(Delivery.of(record));
+      boolean poison = isPoison.test(record.value());
+      member.acknowledge(record, poison ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
+    }
+    member
+        .commitSync(LIMIT)
+        .forEach(
+            (partition, error) -> {
+              if (error.isEmpty()) {
+                records.records(partition.topicPartition()).stream()
+                    .filter(record -> !isPoison.test(record.value()))
+                    .forEach(record -> confirmed.add(Delivery.of(record)));
+                commits.merge(partition.partition(), 1, Integer::sum);
+              }
+            });
+  }
+
+  /** Lets the current commit end, and stops. */
+  void finish() throws InterruptedException {
+    stopping = true;
+    thread.join(LIMIT.toMillis());
+    if (thread.isAlive()) {
+      throw new AssertionError("a member hangs at " + List.of(thread.getStackTrace()));
+    }
+  }
+
+  @Override
+  public void close() {
+    stopping = true;
+    thread.interrupt();
+  }
+}

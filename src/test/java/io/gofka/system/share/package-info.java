@@ -1,0 +1,2 @@
+/** Share groups and their dead letters. */
+package io.gofka.system.share;

@@ -1,0 +1,2 @@
+/** Tiered storage with real buckets. */
+package io.gofka.system.tiered;

@@ -139,6 +139,8 @@ final class PartitionCopy {
     if (step instanceof CopyStep.FindEnd) {
       rules.onLocalLog(
           saved.startOffset(), saved.startOffset(), saved.endOffset(), saved.lastBatch());
+    } else if (step instanceof CopyStep.Align) {
+      restart("The cluster has lost records that earlier points have.");
     } else if (step instanceof Append && isEarlierPointUnchecked()) {
       beginAgain();
     } else if (step instanceof Append append) {

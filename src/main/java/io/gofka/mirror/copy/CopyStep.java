@@ -1,7 +1,10 @@
 package io.gofka.mirror.copy;
 
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -41,6 +44,15 @@ public sealed interface CopyStep {
 
   /** Asks where the local log begins and ends. Answered by {@code onLocalLog}. */
   record FindEnd() implements CopyStep {}
+
+  /**
+   * Asks for an {@link Alignment} of fetched batches that don't continue the local log by their
+   * headers. Answered by {@code onAligned}.
+   *
+   * @param comparedOffset the last offset of the local batch that has to be read for it
+   */
+  record Align(long logEndOffset, OptionalLong comparedOffset, List<RecordBatch> fetched)
+      implements CopyStep {}
 
   /**
    * Answered by {@code onDone} when the batches are committed.

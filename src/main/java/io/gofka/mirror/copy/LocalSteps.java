@@ -17,11 +17,13 @@ import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.mirror.copy.CopyStep.Align;
 import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.protocol.message.DescribeMirrorsResponse.AbortedMirrorTransaction;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
@@ -32,6 +34,8 @@ import io.gofka.protocol.message.UpdateMirrorReply;
 import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -49,6 +53,8 @@ import org.slf4j.Logger;
 /** Carries out steps in this cluster, with one message for each shard and kind of step. */
 final class LocalSteps {
   private static final Logger LOG = Loggers.of(LocalSteps.class);
+
+  private static final Pool ALIGNMENTS = Pool.background("gofka-mirror-alignments", 2);
 
   /** For replicas and for the controller. A step that times out is repeated. */
   private static final int TIMEOUT_MS = 10_000;
@@ -79,6 +85,7 @@ final class LocalSteps {
         pending -> new FindMirroredEnds.Query(pending.id(), pending.leaderEpoch()),
         FindMirroredEnds::new,
         this::onEndFound);
+    PendingStep.ofKind(Align.class, steps).forEach(this::align);
     ask(
         LogAddresses.LOG_APPEND_MIRRORED,
         PendingStep.ofKind(Append.class, steps),
@@ -157,15 +164,59 @@ final class LocalSteps {
     if (end.error() != ErrorCode.NONE) {
       finish(pending, end.error());
     } else if (end.endsInTheBucket()) {
-      readFromBucket(pending, end.logEndOffset() - 1, found);
+      // Only the last batch can show that the source has lost records, so the copy waits for it.
+      read(
+          pending,
+          end.logEndOffset() - 1,
+          "The last batch of %s can't be read from the bucket. Run `gofka tiered %s`."
+              .formatted(pending.atSource(), pending.id().topic()),
+          last ->
+              found.accept(Filler.is(last) ? Optional.empty() : Optional.of(BatchHeader.of(last))));
     } else {
       found.accept(end.lastBatch());
     }
   }
 
-  /** Only the last batch can show that the source has lost records, so the copy waits for it. */
-  private void readFromBucket(
-      PendingStep pending, long offset, Consumer<Optional<BatchHeader>> found) {
+  private void align(PendingStep pending) {
+    Align step = (Align) pending.step();
+    Consumer<Optional<RecordBatch>> withLast =
+        last ->
+            loop.work(
+                ALIGNMENTS,
+                () -> Alignment.of(step, last),
+                aligned -> {
+                  pending.rules().onAligned(aligned, loop.nowMs());
+                  onAnswered.run();
+                },
+                cause -> {
+                  pending.fail(pending.atSource() + " at the source: " + cause.getMessage());
+                  onAnswered.run();
+                });
+    if (step.comparedOffset().isEmpty()) {
+      withLast.accept(Optional.empty());
+      return;
+    }
+    long offset = step.comparedOffset().getAsLong();
+    String unread = "The last batch of " + pending.atSource() + " can't be read here yet.";
+    read(
+        pending,
+        offset,
+        unread,
+        last -> {
+          if (last.lastOffset() == offset) {
+            withLast.accept(Optional.of(last));
+          } else {
+            pending.fail(unread);
+          }
+        });
+  }
+
+  /**
+   * Reads the committed batch with this offset onto the heap.
+   *
+   * @param unread the cause of the step's failure if no batch comes
+   */
+  private void read(PendingStep pending, long offset, String unread, Consumer<RecordBatch> found) {
     var batch = new ReadRecords.PartitionRead(pending.id(), offset, 1, pending.leaderEpoch(), -1);
     loop.ask(
         LogAddresses.LOG_READ.at(broker.shards().of(pending.id())),
@@ -178,7 +229,7 @@ final class LocalSteps {
             ReadRecords.IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER),
         results -> {
-          onRead(pending, results.get(0), found);
+          onRead(pending, results.get(0), unread, found);
           onAnswered.run();
         },
         cause -> {
@@ -188,19 +239,16 @@ final class LocalSteps {
   }
 
   private static void onRead(
-      PendingStep pending, ReadResult read, Consumer<Optional<BatchHeader>> found) {
+      PendingStep pending, ReadResult read, String unread, Consumer<RecordBatch> found) {
     Payload records = read.records();
     try {
       if (read.error() != ErrorCode.NONE && read.error() != ErrorCode.KAFKA_STORAGE_ERROR) {
         finish(pending, read.error());
       } else if (records.size() == 0) {
-        pending.fail(
-            "The last batch of %s can't be read from the bucket. Run `gofka tiered %s`."
-                .formatted(pending.atSource(), pending.id().topic()));
+        pending.fail(unread);
       } else {
-        ByteBuf bytes = (ByteBuf) records.part();
-        var last = new RecordBatch(bytes, bytes.readerIndex());
-        found.accept(Filler.is(last) ? Optional.empty() : Optional.of(BatchHeader.of(last)));
+        byte[] bytes = ByteBufUtil.getBytes((ByteBuf) records.part());
+        found.accept(new RecordBatch(Unpooled.wrappedBuffer(bytes), 0));
       }
     } finally {
       records.release();

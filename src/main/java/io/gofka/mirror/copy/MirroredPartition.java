@@ -4,6 +4,7 @@ import io.gofka.common.Uuids;
 import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.CopyStep.Align;
 import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.AtSource;
 import io.gofka.mirror.copy.CopyStep.End;
@@ -22,6 +23,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -31,9 +33,10 @@ import java.util.UUID;
  *
  * <p>Fetches name the source's leader epoch, so the source refuses them after any election. After
  * each failure, and in each new instance, the last local batch is fetched again and compared before
- * anything is appended. If either cluster has removed that batch, mirroring continues without the
- * comparison, and a topic that the source compacts is reported as unsure if the source may have had
- * an election. The local log is never truncated, because the source may no longer have its records.
+ * anything is appended: by its header, or by its records if the source's header differs. If either
+ * cluster has removed that batch, mirroring continues without the comparison, and a topic that the
+ * source compacts is reported as unsure if the source may have had an election. The local log is
+ * never truncated, because the source may no longer have its records.
  *
  * <p>The steps follow the topic's state: COPYING fetches and appends, ENDING ends and reports,
  * STOPPED and PROMOTED do nothing.
@@ -100,6 +103,9 @@ public final class MirroredPartition {
 
   /** Whether the source has answered a fetch since the last failure. */
   private boolean isAnswering;
+
+  /** Whether the last local batch was fetched since the last failure. */
+  private boolean hasAppended;
 
   /** Whether the source is known to have had offset 0 while this log was copied. */
   private boolean sawFirstOffset;
@@ -334,15 +340,32 @@ public final class MirroredPartition {
 
   private void compare(BatchHeader local, List<RecordBatch> batches, long nowMs) {
     RecordBatch first = batches.get(0);
-    if (first.baseOffset() > local.lastOffset()) {
-      uncomparedBatch = Optional.of(local);
-    } else if (SourceBatches.isSame(local, first, isCompacted)) {
+    if (SourceBatches.isSame(local, first)) {
       comparedEpoch = leader.epoch();
+    } else if (first.baseOffset() > local.lastOffset() || local.lastOffset() < logStartOffset) {
+      uncomparedBatch = Optional.of(local);
     } else {
-      stopAsDiverged(comparedOffset());
+      decided = new Align(logEndOffset, OptionalLong.of(local.lastOffset()), batches);
       return;
     }
     copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList(), nowMs);
+  }
+
+  public void onAligned(Alignment alignment, long nowMs) {
+    inFlight = null;
+    if (state != State.COPYING) {
+      return;
+    }
+    if (alignment.match() == Alignment.Match.DIFFERENT) {
+      stopAsDiverged(comparedOffset());
+      return;
+    }
+    if (alignment.match() == Alignment.Match.SAME) {
+      comparedEpoch = leader.epoch();
+    } else if (alignment.match() == Alignment.Match.UNKNOWN) {
+      uncomparedBatch = lastBatch;
+    }
+    copy(alignment.following(), nowMs);
   }
 
   private void copy(List<RecordBatch> batches, long nowMs) {
@@ -360,7 +383,13 @@ public final class MirroredPartition {
     long baseOffset = batches.get(0).baseOffset();
     Optional<RecordBatch> filler = batches.stream().filter(Filler::is).findFirst();
     if (baseOffset < logEndOffset) {
-      stopAsDiverged(logEndOffset - 1);
+      // A batch also has its records before the source's start, which no fetch could ask for.
+      OptionalLong compared =
+          lastBatch.filter(last -> !hasAppended).stream()
+              .mapToLong(BatchHeader::lastOffset)
+              .filter(last -> last >= Math.max(baseOffset, logStartOffset))
+              .findAny();
+      decided = new Align(logEndOffset, compared, batches);
     } else if (filler.isPresent()) {
       // The source is a mirror that skips. Appended, its filler would commit open transactions.
       skipTo(filler.get().nextOffset());
@@ -428,6 +457,7 @@ public final class MirroredPartition {
     problem = "";
     if (done instanceof Append) {
       comparedEpoch = leader.epoch();
+      hasAppended = true;
       lastBatch = Optional.of(appended);
       logEndOffset = appended.lastOffset() + 1;
       source.onCopied(logEndOffset);
@@ -459,7 +489,7 @@ public final class MirroredPartition {
     inFlight = null;
     suspicion = null;
     retry(cause, nowMs);
-    if (step instanceof Append || step instanceof MoveStart) {
+    if (step instanceof Append || step instanceof MoveStart || step instanceof Align) {
       knowsLog = false;
     } else if (step instanceof Stop ? state == State.COPYING : step instanceof ReportEnd) {
       decided = step;
@@ -484,6 +514,7 @@ public final class MirroredPartition {
     retryAtMs = nowMs + RETRY_MS;
     leader = null;
     overlap = Overlap.UNCHECKED;
+    hasAppended = false;
     resumeOffset = 0;
     gap.forget();
     isAnswering = false;
@@ -518,12 +549,16 @@ public final class MirroredPartition {
 
   boolean isWriting() {
     return inFlight instanceof Append
+        || inFlight instanceof Align
         || inFlight instanceof ReportUnsure
         || inFlight instanceof MoveStart;
   }
 
   int appendingBytes() {
     CopyStep step = inFlight instanceof ReportUnsure report ? report.next() : inFlight;
+    if (step instanceof Align align) {
+      return align.fetched().stream().mapToInt(RecordBatch::sizeInBytes).sum();
+    }
     return step instanceof Append append ? append.records().readableBytes() : 0;
   }
 

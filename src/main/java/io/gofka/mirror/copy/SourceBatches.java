@@ -64,20 +64,19 @@ record SourceBatches(List<RecordBatch> whole, Rest rest) {
     return first.bytes().slice(first.start(), last.start() + last.sizeInBytes() - first.start());
   }
 
-  /**
-   * Compaction keeps a batch's offsets and producer, and changes its CRC. The source may have
-   * cleaned a batch before the local topic has its new {@code cleanup.policy}.
-   */
-  static boolean isSame(BatchHeader local, RecordBatch source, boolean isCompacted) {
-    boolean mayBeCleaned =
-        isCompacted
-            || source.hasDeleteHorizon()
-            || source.recordsCount() <= source.lastOffsetDelta();
+  /** Whether the headers suffice to show it. The CRC of a compacted batch says nothing. */
+  static boolean isSame(BatchHeader local, RecordBatch source) {
+    boolean isCleaned =
+        source.hasDeleteHorizon() || source.recordsCount() <= source.lastOffsetDelta();
+    return hasSameOrigin(local, source) && (isCleaned || local.crc() == source.crc());
+  }
+
+  /** Compares what compaction keeps of a batch: its offsets and its producer. */
+  static boolean hasSameOrigin(BatchHeader local, RecordBatch source) {
     return local.baseOffset() == source.baseOffset()
         && local.lastOffset() == source.lastOffset()
         && local.producerId() == source.producerId()
         && local.producerEpoch() == source.producerEpoch()
-        && local.baseSequence() == source.baseSequence()
-        && (mayBeCleaned || local.crc() == source.crc());
+        && local.baseSequence() == source.baseSequence();
   }
 }

@@ -1,12 +1,19 @@
 /**
  * Copies a mirror's records: the leader of each mirrored partition fetches the source's batches as
- * a consumer with {@code read_uncommitted}, and appends them with their offsets. Batches are never
- * decompressed. The end of the local log is the position; nothing else is stored.
+ * a consumer with {@code read_uncommitted}, and appends them with their offsets. The end of the
+ * local log is the position; nothing else is stored.
  *
  * <p>{@link io.gofka.mirror.copy.MirroredPartition} has the rules of one partition, and asks for
  * one {@link io.gofka.mirror.copy.CopyStep} at a time. {@link io.gofka.mirror.copy.MirrorFetcher}
  * collects the steps of all partitions of a mirror; {@code SourceSteps} and {@code LocalSteps}
  * carry them out.
+ *
+ * <h2>Sources that form their batches anew</h2>
+ *
+ * <p>Kafka sends the batches that it has stored, and the mirror doesn't decompress them. Another
+ * source may send the same records in other batches for each fetch. If the source's header differs
+ * from the last local batch, an {@link io.gofka.mirror.copy.Alignment} compares the records of
+ * both. It also cuts a batch that begins before the local end.
  *
  * <h2>Compacted topics</h2>
  *

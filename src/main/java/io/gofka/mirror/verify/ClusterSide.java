@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -156,25 +157,31 @@ final class ClusterSide implements AutoCloseable {
 
   /** Reads the committed records of a range. */
   void read(TopicPartition partition, long start, long end, BiConsumer<Side, LogRecord> target) {
+    long from = start; // A source that forms its batches anew may repeat records.
     for (Iterator<RecordBatch> all = batches(partition, start, end, true); all.hasNext(); ) {
       RecordBatch batch = all.next();
       try (RecordReader reader = new RecordReader(batch)) {
         while (reader.next()) {
-          if (reader.offset() >= start && reader.offset() < end) {
+          if (reader.offset() >= from && reader.offset() < end) {
             target.accept(side, reader.record());
           }
         }
       } catch (ApiException invalid) {
         throw invalid(partition, batch, invalid);
       }
+      from = batch.nextOffset();
     }
   }
 
-  /** The committed records and the transaction markers of a range that ends between batches. */
+  /** The committed records and the transaction markers of a range. */
   Iterator<Entry> entries(TopicPartition partition, long start, long end) {
+    var from = new AtomicLong(start);
     return new Flattened<>(
         batches(partition, start, end, true, ClusterSide::committedAndMarkers),
-        batch -> entries(partition, batch, start).iterator());
+        batch ->
+            entries(partition, batch, from.getAndSet(batch.nextOffset())).stream()
+                .filter(entry -> entry.offset() < end)
+                .iterator());
   }
 
   private static List<RecordBatch> committedAndMarkers(RawBatches answer) {

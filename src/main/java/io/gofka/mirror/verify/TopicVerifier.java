@@ -72,7 +72,7 @@ public final class TopicVerifier implements AutoCloseable {
     }
   }
 
-  /** Compares keys if the topic is compacted on either side, and else batches. */
+  /** Compares keys if the topic is compacted on either side, and else records. */
   public Verification verify(String topic) {
     try {
       int partitions = Math.min(source.partitions(topic), here.partitions(topic));
@@ -122,7 +122,7 @@ public final class TopicVerifier implements AutoCloseable {
       try {
         return isCompacted
             ? compareKeys(partition, start, end)
-            : new BatchComparison(partition, start)
+            : new BatchComparison(partition, start, end)
                 .compare(
                     source.batches(partition, start, end, false),
                     here.batches(partition, start, end, false));

@@ -1,6 +1,7 @@
 package io.gofka.protocol.record;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.protocol.record.compression.Compression;
 import io.netty.buffer.ByteBuf;
@@ -103,6 +104,37 @@ public final class BatchThinning {
       writeEmpty(batch, out);
     }
     return outcome == Outcome.EMPTY || outcome == Outcome.REWRITTEN;
+  }
+
+  /**
+   * Appends the end of a batch to {@code out}, as a batch that begins at {@code offset}. Each
+   * record keeps its sequence number.
+   *
+   * @throws ApiException INVALID_RECORD when the batch can't be read completely
+   */
+  public void cutBefore(RecordBatch batch, long offset, ByteBuf out) {
+    if (!select(batch, record -> record.offset() >= offset)) {
+      throw new ApiException(
+          ErrorCode.INVALID_RECORD,
+          "The records of the batch at offset " + batch.baseOffset() + " can't be read.");
+    }
+    int start = out.writerIndex();
+    if (keptCount == 0) {
+      writeEmpty(batch, out);
+    } else {
+      shifted.clear();
+      try (var records = new RawRecords(RecordBytes.of(kept), keptCount, batch.baseOffset())) {
+        while (records.next()) {
+          records.copyForBaseOffset(shifted, offset);
+        }
+      }
+      kept.clear().writeBytes(shifted);
+      write(batch, OptionalLong.empty(), out);
+    }
+    out.setLong(start + RecordBatch.BASE_OFFSET_AT, offset);
+    out.setInt(start + RecordBatch.LAST_OFFSET_DELTA_AT, (int) (batch.lastOffset() - offset));
+    out.setInt(start + RecordBatch.BASE_SEQUENCE_AT, batch.sequenceAt(offset));
+    new RecordBatch(out, start).updateCrc();
   }
 
   /** Collects the remaining records; false when the batch can't be read completely. */

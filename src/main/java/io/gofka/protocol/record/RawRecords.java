@@ -29,6 +29,7 @@ public final class RawRecords implements AutoCloseable {
   private int index = -1;
   private long timestampDelta;
   private int timestampEnd;
+  private int offsetEnd;
   private int offsetDelta = -1;
   private int previousDelta;
   private int keyAt;
@@ -174,6 +175,15 @@ public final class RawRecords implements AutoCloseable {
     out.writeBytes(body, timestampEnd, length - timestampEnd);
   }
 
+  /** Appends the record for a batch that begins at another offset. */
+  void copyForBaseOffset(ByteBuf out, long otherBaseOffset) {
+    long otherDelta = offset() - otherBaseOffset;
+    Varints.write(out, length - (offsetEnd - timestampEnd) + Varints.size(otherDelta));
+    out.writeBytes(body, 0, timestampEnd);
+    Varints.write(out, otherDelta);
+    out.writeBytes(body, offsetEnd, length - offsetEnd);
+  }
+
   @Override
   public void close() {
     in.close();
@@ -184,6 +194,7 @@ public final class RawRecords implements AutoCloseable {
     timestampDelta = varlong(Varints.MAX_LONG_BYTES);
     timestampEnd = at;
     offsetDelta = varint();
+    offsetEnd = at;
     keyLength = field();
     keyAt = at;
     at += Math.max(keyLength, 0);

@@ -169,8 +169,14 @@ public final class RecordBatch {
 
   /** Sequence number of the last record; 0 follows after 2³¹-1. */
   public int lastSequence() {
+    return sequenceAt(lastOffset());
+  }
+
+  /** Sequence number of the record at an offset of this batch. */
+  public int sequenceAt(long offset) {
     int base = baseSequence();
-    return base == NO_SEQUENCE ? NO_SEQUENCE : (base + lastOffsetDelta()) & Integer.MAX_VALUE;
+    int delta = (int) (offset - baseOffset());
+    return base == NO_SEQUENCE ? NO_SEQUENCE : (base + delta) & Integer.MAX_VALUE;
   }
 
   public int recordsCount() {

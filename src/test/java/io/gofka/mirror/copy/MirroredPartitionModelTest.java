@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.CopyStep.Align;
 import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.Fetch;
 import io.gofka.mirror.copy.CopyStep.FindEnd;
@@ -18,6 +19,8 @@ import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.SimulatedSource.Answer;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Seeds;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -25,23 +28,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 /**
  * Copies from a {@link SimulatedSource} while both sides fail. A copied batch equals the source's,
- * nothing is omitted that the source still has, and a topic stops only with cause.
+ * or has the source's records if the source sends {@link ReformedBatches}; nothing is omitted that
+ * the source still has, and a topic stops only with cause.
  */
 class MirroredPartitionModelTest {
-  private static final Seeds SEEDS = Seeds.of(5, 600, 10);
+  private static final Seeds SEEDS = Seeds.of(5, 600, 10).sharedBy(2);
   private static final int FAULTY_TURNS = 300;
   private static final int QUIET_TURNS = 400;
 
   @Test
   void copyEqualsTheSourceOrStopsWithCause() {
+    check(false);
+  }
+
+  @Test
+  void soDoesTheCopyOfASourceThatFormsItsBatchesAnew() {
+    check(true);
+  }
+
+  private static void check(boolean reforms) {
     Map<StopReason, Integer> outcomes = new EnumMap<>(StopReason.class);
     int unverifiable = 0;
     for (long seed : SEEDS) {
-      Run run = new Run(new Random(seed * 0x9E3779B97F4A7C15L));
+      Run run = new Run(new Random(seed * 0x9E3779B97F4A7C15L), reforms);
       run.run();
       if (SEEDS.isFixed(seed)) {
         outcomes.merge(run.stopped, 1, Integer::sum);
@@ -55,12 +70,28 @@ class MirroredPartitionModelTest {
     }
   }
 
+  /** A record or marker, as Kafka's classes read it. The producer is that of its transaction. */
+  private record Seen(long offset, long producerId, SimpleRecord content) {}
+
+  private static List<Seen> seen(List<RecordBatch> batches) {
+    List<Seen> all = new ArrayList<>();
+    for (RecordBatch batch : batches) {
+      ByteBuffer bytes = batch.bytes().nioBuffer(batch.start(), batch.sizeInBytes());
+      var read = MemoryRecords.readableRecords(bytes).firstBatch();
+      read.ensureValid();
+      long producerId = read.isTransactional() ? read.producerId() : -1;
+      read.forEach(it -> all.add(new Seen(it.offset(), producerId, new SimpleRecord(it))));
+    }
+    return all;
+  }
+
   private static final class Run {
     private final Random random;
     private final SimulatedSource source;
     private final UUID topicId;
     private final boolean isCompacted;
     private final boolean losesRecords;
+    private final boolean reforms;
     private final List<RecordBatch> log = new ArrayList<>();
     private long start;
     private long end;
@@ -75,7 +106,8 @@ class MirroredPartitionModelTest {
     /** The answer that is on its way; null for none. */
     private Runnable answer;
 
-    Run(Random random) {
+    Run(Random random, boolean reforms) {
+      this.reforms = reforms;
       this.random = random;
       this.source = new SimulatedSource(random, new UUID(1, 1));
       this.topicId = source.leader().topicId();
@@ -143,10 +175,22 @@ class MirroredPartitionModelTest {
       if (fails()) {
         return failure;
       }
-      isUnverifiable |=
-          last().filter(b -> source.hasLost(b) && source.hasRemoved(b.lastOffset())).isPresent();
+      isUnverifiable |= last().filter(b -> source.hasLost(b) && isRemoved(b)).isPresent();
       Runnable success = succeed(step).orElse(failure);
       return fails() ? failure : success;
+    }
+
+    /** Batches that are formed anew show nothing of a record that compaction has removed. */
+    private boolean isRemoved(RecordBatch last) {
+      long offset = last.lastOffset();
+      return source.hasRemoved(offset)
+          || (reforms
+              && offset < source.logEndOffset()
+              && !(hasRecord(source.batches(), offset) && hasRecord(List.of(last), offset)));
+    }
+
+    private static boolean hasRecord(List<RecordBatch> batches, long offset) {
+      return seen(batches).stream().anyMatch(it -> it.offset == offset);
     }
 
     private Optional<Runnable> succeed(CopyStep step) {
@@ -167,6 +211,11 @@ class MirroredPartitionModelTest {
       } else if (step instanceof FindEnd) {
         return Optional.of(
             () -> partition.onLocalLog(start, start, end, last().map(BatchHeader::of)));
+      } else if (step instanceof Align align) {
+        var compared = last().filter(batch -> align.comparedOffset().isPresent());
+        return compared.isPresent() == align.comparedOffset().isPresent()
+            ? Optional.of(() -> partition.onAligned(Alignment.of(align, compared), nowMs))
+            : Optional.empty();
       } else if (step instanceof Stop stop) {
         stop(stop.reason());
         return Optional.of(partition::onDone);
@@ -180,7 +229,8 @@ class MirroredPartitionModelTest {
 
     private Optional<Runnable> fetch(Fetch fetch) {
       int maxBytes = isFaulty ? random.nextInt(400) : Integer.MAX_VALUE;
-      Answer got = source.fetch(fetch.leader(), fetch.offset(), maxBytes);
+      Answer stored = source.fetch(fetch.leader(), fetch.offset(), maxBytes);
+      Answer got = reforms ? reformed(stored, fetch.offset()) : stored;
       if (got.records().isReadable(RecordBatch.HEADER_BYTES) && fails()) {
         got.records().setByte(RecordBatch.RECORDS_COUNT_AT, 0x55);
       }
@@ -195,11 +245,26 @@ class MirroredPartitionModelTest {
       };
     }
 
+    private Answer reformed(Answer stored, long offset) {
+      ByteBuffer records = ReformedBatches.of(stored.records().nioBuffer(), offset, random);
+      return new Answer(
+          stored.error(),
+          stored.logStartOffset(),
+          stored.highWatermark(),
+          Unpooled.copiedBuffer(records));
+    }
+
+    private boolean isOfTheSource(RecordBatch batch) {
+      return reforms
+          ? seen(source.everWritten()).containsAll(seen(List.of(batch)))
+          : source.hasStored(batch);
+    }
+
     private boolean append(Append append) {
       assertEquals(end, append.logEndOffset());
       for (int at = 0; at < append.records().writerIndex(); ) {
         RecordBatch batch = new RecordBatch(append.records(), at);
-        assertTrue(source.hasStored(batch), batch + " is not the source's");
+        assertTrue(isOfTheSource(batch), batch + " is not the source's");
         assertTrue(batch.baseOffset() >= end, batch + " overlaps the log");
         log.add(batch);
         end = batch.nextOffset();
@@ -244,9 +309,16 @@ class MirroredPartitionModelTest {
         return;
       }
       assertEquals(List.of(), log.stream().filter(source::hasLost).toList());
-      List<Long> copied = log.stream().map(RecordBatch::maxTimestamp).toList();
-      for (RecordBatch batch : source.batches()) {
-        assertTrue(copied.contains(batch.maxTimestamp()), batch + " is omitted");
+      if (reforms) {
+        List<Seen> omitted = new ArrayList<>(seen(source.batches()));
+        omitted.removeIf(it -> it.offset < source.logStartOffset());
+        omitted.removeAll(seen(log));
+        assertEquals(List.of(), omitted);
+      } else {
+        List<Long> copied = log.stream().map(RecordBatch::maxTimestamp).toList();
+        for (RecordBatch batch : source.batches()) {
+          assertTrue(copied.contains(batch.maxTimestamp()), batch + " is omitted");
+        }
       }
       assertEquals(source.logStartOffset(), start);
       assertEquals(source.logEndOffset(), end);

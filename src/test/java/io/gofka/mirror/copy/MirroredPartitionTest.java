@@ -11,6 +11,7 @@ import io.gofka.common.Uuids;
 import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.CopyStep.Align;
 import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.End;
 import io.gofka.mirror.copy.CopyStep.Fetch;
@@ -22,6 +23,7 @@ import io.gofka.mirror.copy.CopyStep.ReportEnd;
 import io.gofka.mirror.copy.CopyStep.ReportUnsure;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
@@ -72,6 +74,7 @@ class MirroredPartitionTest {
   void otherContentStopsTheTopic() {
     beginWith(batch(5, 9));
     fetched(9, 0, 10, batch(5, 9, 1));
+    alignWith(batch(5, 9));
     assertEquals(
         new Stop(StopReason.DIVERGED, "At offset 9 of partition 3, the source has another batch."),
         done());
@@ -79,11 +82,68 @@ class MirroredPartitionTest {
   }
 
   @Test
-  void compactedTopicIsComparedWithoutItsCrc() {
+  void compactedBatchIsComparedWithoutItsCrc() {
+    partition.onTopic(State.COPYING, true);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 10, without(7, batch(5, 9)));
+    assertEquals(new Fetch(LEADER, 10), next());
+  }
+
+  @Test
+  void otherContentStopsACompactedTopicToo() {
     partition.onTopic(State.COPYING, true);
     beginWith(batch(5, 9));
     fetched(9, 0, 10, batch(5, 9, 1));
-    assertEquals(new Fetch(LEADER, 10), next());
+    alignWith(batch(5, 9));
+    assertEquals(StopReason.DIVERGED, assertInstanceOf(Stop.class, next()).reason());
+  }
+
+  @Test
+  void sameRecordsInAnotherBatchAreContinuedFromTheLocalEnd() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 15, batch(3, 12), batch(13, 14));
+    alignWith(batch(5, 9));
+    assertEquals(new Append(10, Unpooled.copiedBuffer(batch(10, 12), batch(13, 14))), done());
+    fetched(15, 0, 20, batch(11, 19));
+    Align cut = assertInstanceOf(Align.class, next());
+    assertEquals(OptionalLong.empty(), cut.comparedOffset());
+    partition.onAligned(Alignment.of(cut, Optional.empty()), nowMs);
+    assertEquals(new Append(15, batch(15, 19)), next());
+  }
+
+  @Test
+  void otherRecordInABatchThatBeginsAtTheFetchedOffsetStopsTheTopic() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 13, batch(9, 12, 1));
+    alignWith(batch(5, 9));
+    assertEquals(StopReason.DIVERGED, assertInstanceOf(Stop.class, next()).reason());
+  }
+
+  @Test
+  void otherRecordBeforeTheStartOfTheSourceStopsTheTopic() {
+    beginWith(batch(5, 9));
+    outOfRange(9, 11, 13);
+    fetched(11, 11, 13, batch(8, 12, 1));
+    alignWith(batch(5, 9));
+    assertEquals(StopReason.DIVERGED, assertInstanceOf(Stop.class, next()).reason());
+  }
+
+  @Test
+  void otherBatchWithoutTheLastRecordProvesNothing() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 13, without(9, batch(7, 12)));
+    alignWith(batch(5, 9));
+    assertEquals(new ReportUnsure(new Append(10, batch(10, 12))), next());
+  }
+
+  @Test
+  void endingDropsAnAlignmentThatArrivesLate() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 13, batch(9, 12));
+    Align step = assertInstanceOf(Align.class, next());
+    partition.onTopic(State.ENDING, false);
+    partition.onAligned(Alignment.of(step, Optional.of(new RecordBatch(batch(5, 9), 0))), nowMs);
+    assertEquals(new End(), next());
   }
 
   @Test
@@ -408,6 +468,7 @@ class MirroredPartitionTest {
   void batchOfTheSourceInAClosedGapStopsTheTopic() {
     closeGapFrom10To20();
     fetched(10, 0, 21, batch(12, 12), batch(20, 20));
+    alignWith(Filler.withoutProducer(10, 20));
     assertEquals(StopReason.DIVERGED, assertInstanceOf(Stop.class, next()).reason());
   }
 
@@ -451,6 +512,20 @@ class MirroredPartitionTest {
     nowMs += CONFIRM_MS;
     assertEquals(new Fetch(LEADER, offset, true), next());
     partition.onFetched(0, highWatermark, Unpooled.EMPTY_BUFFER, nowMs);
+  }
+
+  private void alignWith(ByteBuf last) {
+    Align step = assertInstanceOf(Align.class, next());
+    RecordBatch local = new RecordBatch(last, 0);
+    assertEquals(OptionalLong.of(local.lastOffset()), step.comparedOffset());
+    partition.onAligned(Alignment.of(step, Optional.of(local)), nowMs);
+  }
+
+  private static ByteBuf without(long offset, ByteBuf batch) {
+    ByteBuf rest = Unpooled.buffer();
+    new BatchThinning(Unpooled.buffer(), Unpooled.buffer())
+        .thinInPlace(new RecordBatch(batch, 0), record -> record.offset() != offset, rest);
+    return rest;
   }
 
   private CopyStep next() {

@@ -46,6 +46,7 @@ public final class SimulatedSource {
   private final Random random;
   private final List<RecordBatch> log = new ArrayList<>();
   private final List<RecordBatch> written = new ArrayList<>();
+  private final List<RecordBatch> everWritten = new ArrayList<>();
   private final Set<ByteBuf> everStored = new HashSet<>();
   private final Set<Long> lost = new HashSet<>();
   private final Map<Long, Integer> epochs = new HashMap<>();
@@ -147,6 +148,7 @@ public final class SimulatedSource {
     batch.assign(end, leader.epoch());
     log.add(batch);
     written.add(batch);
+    everWritten.add(batch);
     everStored.add(withoutEpoch(batch));
     end = batch.nextOffset();
     highWatermark = end;
@@ -315,9 +317,29 @@ public final class SimulatedSource {
     return List.copyOf(log);
   }
 
-  /** Whether the source has ever had these bytes at this offset, the leader epoch aside. */
+  /**
+   * Whether the source has ever had these bytes at this offset, the leader epoch aside. After a
+   * loss that left nothing to compare, a copy may also continue with the end of a batch.
+   */
   public boolean hasStored(RecordBatch copy) {
-    return everStored.contains(withoutEpoch(copy));
+    return everStored.contains(withoutEpoch(copy))
+        || (hasLostAny() && everStored.stream().anyMatch(stored -> endsWith(stored, copy)));
+  }
+
+  private static boolean endsWith(ByteBuf stored, RecordBatch copy) {
+    RecordBatch whole = new RecordBatch(stored, 0);
+    if (whole.baseOffset() >= copy.baseOffset() || whole.lastOffset() != copy.lastOffset()) {
+      return false;
+    }
+    ByteBuf end = Unpooled.buffer();
+    new BatchThinning(Unpooled.buffer(), Unpooled.buffer())
+        .cutBefore(whole, copy.baseOffset(), end);
+    return end.equals(withoutEpoch(copy));
+  }
+
+  /** The batches that unclean elections have cut off, and all others, before any compaction. */
+  List<RecordBatch> everWritten() {
+    return everWritten;
   }
 
   /** Whether an unclean election has cut this batch off. */

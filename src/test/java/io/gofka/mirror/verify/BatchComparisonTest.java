@@ -1,8 +1,10 @@
 package io.gofka.mirror.verify;
 
+import static io.gofka.mirror.verify.MadeUpBatches.at;
 import static io.gofka.mirror.verify.MadeUpBatches.batch;
 import static io.gofka.mirror.verify.MadeUpBatches.filler;
 import static io.gofka.mirror.verify.MadeUpBatches.marker;
+import static io.gofka.mirror.verify.MadeUpBatches.newBatch;
 import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,14 +12,16 @@ import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.Verification.EqualKeys;
 import io.gofka.mirror.verify.Verification.EqualRecords;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BatchComparisonTest {
   private long start;
+  private long end = Long.MAX_VALUE;
 
   private Verification compare(List<RecordBatch> source, List<RecordBatch> here) {
-    return new BatchComparison(new TopicPartition("orders", 2), start)
+    return new BatchComparison(new TopicPartition("orders", 2), start, end)
         .compare(source.iterator(), here.iterator());
   }
 
@@ -26,18 +30,43 @@ class BatchComparisonTest {
   }
 
   @Test
-  void everyByteCountsExceptTheLeaderEpoch() {
-    int size = batch(0, "a=1", "b=2").sizeInBytes();
-    for (int at = 0; at < size; at++) {
-      RecordBatch copy = batch(0, "a=1", "b=2");
-      copy.bytes().setByte(at, copy.bytes().getByte(at) ^ 1);
-      if (at < RecordBatch.LENGTH_AT || at >= RecordBatch.PARTITION_LEADER_EPOCH_AT) {
-        assertEquals(
-            at >= RecordBatch.PARTITION_LEADER_EPOCH_AT && at < RecordBatch.MAGIC_AT,
-            compare(List.of(batch(0, "a=1", "b=2")), List.of(copy)).isEqual(),
-            "byte " + at);
-      }
+  void everyPartOfARecordCounts() {
+    byte[] a = {'a'};
+    byte[] b = {'b'};
+    List<RecordBatch> source = List.of(at(0, of(7).add(1, a, a, a, a).build()));
+    assertFinds(
+        "1 record is equal.", source, List.of(at(0, newBatch().add(1, a, a, a, a).build())));
+    RecordBatch stamped = at(0, of(7).add(1, a, a, a, a).build());
+    stamped.stampLogAppendTime(1);
+    for (RecordBatch other :
+        List.of(
+            at(0, of(7).add(2, a, a, a, a).build()),
+            at(0, of(7).add(1, b, a, a, a).build()),
+            at(0, of(7).add(1, a, null, a, a).build()),
+            at(0, of(7).add(1, a, a, b, a).build()),
+            at(0, of(7).add(1, a, a, a, b).build()),
+            at(0, of(7).add(1, a, a).build()),
+            at(0, of(8).add(1, a, a, a, a).build()),
+            at(0, of(7).transactional().add(1, a, a, a, a).build()),
+            stamped)) {
+      assertFinds("offset 0 of partition 2 differs.", source, List.of(other));
     }
+  }
+
+  private static RecordBatchBuilder of(long producerId) {
+    return newBatch().producer(producerId, (short) 0, 0);
+  }
+
+  @Test
+  void sameRecordsInOtherBatchesAreEqualUpToTheEnd() {
+    end = 4;
+    List<RecordBatch> here = List.of(batch(0, "a=1"), batch(1, "b=2", "c=3"), batch(3, "d=4"));
+    assertFinds(
+        "4 records are equal.",
+        List.of(batch(0, "a=1"), batch(1, "b=2"), batch(1, "b=2", "c=3", "d=4", "e=5")),
+        here);
+    assertFinds(
+        "offset 3 of partition 2 differs.", List.of(batch(0, "a=1", "b=2", "c=3", "d=x")), here);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.gofka.backup;
 
 import io.gofka.backup.run.BackupSource;
+import io.gofka.backup.run.SavedAccess;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.SessionFetcher;
@@ -281,8 +282,8 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   }
 
   @Override
-  public Listing<String> clusterFile() {
-    return Listing.of("acls: []\n");
+  public SavedAccess clusterFile() {
+    return new SavedAccess("acls: []\n", List.of());
   }
 
   @Override

@@ -28,7 +28,7 @@ public interface BackupSource extends Clock {
   Listing<Map<TopicPartition, End>> ends(List<TopicPartition> partitions);
 
   /** ACLs, quotas, user groups and groups' settings, as a cluster file. */
-  Listing<String> clusterFile();
+  SavedAccess clusterFile();
 
   /** Runs a task on the event loop, and waits for its result. */
   <T> T await(Supplier<Future<T>> task);

@@ -19,13 +19,6 @@ import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.SourceView;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.admin.TopicListing;
-import io.gofka.tools.clusterfile.ClusterFile;
-import io.gofka.tools.clusterfile.ClusterState;
-import io.gofka.tools.clusterfile.Kind;
-import io.gofka.tools.clusterfile.Ownership;
-import io.gofka.tools.clusterfile.apply.Applier;
-import io.gofka.tools.clusterfile.format.ClusterFileWriter;
-import io.gofka.tools.clusterfile.plan.Export;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -36,15 +29,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads a cluster with Gofka's client. */
 public final class ClientSource implements BackupSource {
-  private static final Ownership ACCESS =
-      new Ownership(
-          Stream.of(Kind.GROUPS, Kind.USER_GROUPS, Kind.ACLS, Kind.QUOTAS)
-              .collect(Collectors.toMap(kind -> kind, kind -> List.of("*"))));
-
   private final Tools tools;
   private final Cluster cluster;
   private final SourceReader reader;
@@ -100,15 +87,8 @@ public final class ClientSource implements BackupSource {
   }
 
   @Override
-  public Listing<String> clusterFile() {
-    try {
-      ClusterState state = new Applier(tools, Optional::empty, ClusterFile.owning(ACCESS)).state();
-      return state.gaps().isEmpty()
-          ? Listing.of(ClusterFileWriter.yaml(Export.of(state, ACCESS, Ownership.NOTHING)))
-          : Listing.failed(state.gaps().get(0).message());
-    } catch (GofkaException failure) {
-      return Listing.failed(failure.getMessage());
-    }
+  public SavedAccess clusterFile() {
+    return AccessReader.read(tools);
   }
 
   @Override

@@ -218,11 +218,9 @@ public final class Round {
               + String.join(", ", view.leftOut())
               + ".");
     }
-    Listing<String> file = source.clusterFile();
-    clusterFile = file.value().orElse("");
-    if (file.value().isEmpty()) {
-      warn("ACLs, quotas and groups' settings are not saved: " + file.failure());
-    }
+    SavedAccess access = source.clusterFile();
+    clusterFile = access.clusterFile();
+    access.warnings().forEach(this::warn);
   }
 
   private Set<String> restoringTopics() {

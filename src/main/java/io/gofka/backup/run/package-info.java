@@ -4,6 +4,7 @@
  * {@link io.gofka.mirror.copy.MirroredPartition} decides each step, and {@code PartitionCopy}
  * stands in for the local log. Where a mirror would stop, a backup copies the partition again,
  * because the earlier points keep the earlier records. {@code CopyPasses} compares such copies.
- * {@code TopicCopy} collects the batches into packs.
+ * {@code TopicCopy} collects the batches into packs. {@code AccessReader} and {@code AccessFile}
+ * make the point's cluster file.
  */
 package io.gofka.backup.run;

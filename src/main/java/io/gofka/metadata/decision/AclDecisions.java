@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Decisions about ACLs. The valid parts of a request take effect together. */
-final class AclDecisions {
+public final class AclDecisions {
   /** Limit for one request. A filter without an exact name is compared with every ACL. */
   static final long MAX_COMPARISONS = 10_000_000;
 
@@ -58,22 +58,30 @@ final class AclDecisions {
     return new Decision<>(List.copyOf(records), response);
   }
 
+  /**
+   * @throws ApiException if no cluster of this release would create the ACL
+   */
+  public static void check(AclCreation wanted) {
+    checkHost(AclMessages.acl(wanted));
+  }
+
   private static List<MetadataRecord> allowingHost(ClusterImage image, Acl acl) {
+    checkHost(acl);
+    return Acl.isSubnet(acl.host()) ? allowingSubnets(image) : List.of();
+  }
+
+  private static void checkHost(Acl acl) {
     if (acl.host().isEmpty()) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           "the host is empty; give an IP address, a subnet, or * for all hosts");
     }
-    if (!Acl.isSubnet(acl.host())) {
-      return List.of();
-    }
-    if (Subnet.parse(acl.host()).isEmpty()) {
+    if (Acl.isSubnet(acl.host()) && Subnet.parse(acl.host()).isEmpty()) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           "Invalid CIDR notation '%.100s': write a subnet as 10.0.0.0/8 or 2001:db8::/32"
               .formatted(acl.host()));
     }
-    return allowingSubnets(image);
   }
 
   /** Release 0.2.0 matches no subnet, so its brokers would ignore an ACL that denies. */

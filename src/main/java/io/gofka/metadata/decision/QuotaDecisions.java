@@ -58,6 +58,17 @@ public final class QuotaDecisions {
         : new Decision<>(records, response);
   }
 
+  /**
+   * @param names by their types; empty for the default of that type
+   * @throws ApiException if no cluster of this release would set the limit
+   */
+  public static void check(Map<String, Optional<String>> names, String key, double value) {
+    List<EntityData> parts = new ArrayList<>();
+    names.forEach(
+        (type, name) -> parts.add(new EntityData().entityType(type).entityName(name.orElse(null))));
+    var unused = checked(entity(parts), new OpData().key(key).value(value));
+  }
+
   /** The result for an entry, without an error. */
   public static AlterClientQuotasResponse.EntryData resultFor(EntryData entry) {
     var result = new AlterClientQuotasResponse.EntryData().errorMessage(null);

@@ -134,7 +134,7 @@ public final class AclAdmin {
                         }));
   }
 
-  private static AclCreation creation(Acl acl) {
+  public static AclCreation creation(Acl acl) {
     return new AclCreation()
         .resourceType(code(acl.type()))
         .resourceName(acl.name())

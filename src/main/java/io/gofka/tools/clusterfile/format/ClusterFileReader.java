@@ -40,7 +40,6 @@ public final class ClusterFileReader {
    * @throws ClusterFileException with all mistakes
    */
   public static ClusterFile read(Path file) {
-    List<Problem> problems = new ArrayList<>();
     String text;
     try {
       text = YamlText.read(file);
@@ -48,6 +47,16 @@ public final class ClusterFileReader {
       throw new ClusterFileException(
           file.toString(), List.of(new Problem(Problem.NO_LINE, unreadable.getMessage())));
     }
+    return read(file, text);
+  }
+
+  /**
+   * The same for a text that the caller has.
+   *
+   * @param file is named in messages, and files of schemas are looked for beside it
+   */
+  public static ClusterFile read(Path file, String text) {
+    List<Problem> problems = new ArrayList<>();
     Expansion expansion = new Expansion(text.length());
     Optional<ClusterFile> read;
     try {

@@ -7,7 +7,7 @@
  *   <li>{@code store}: reads, checks and deletes the objects
  *   <li>{@code run}: a round, which copies new batches by the rules of mirrors and writes a point
  *   <li>{@code restore}: plans a restore, and sends a point's batches to the leaders
- *   <li>{@code api}: the brokers' handlers for a restore
+ *   <li>{@code api}: the brokers' handlers for a hold and for a restore
  * </ul>
  *
  * <h2>Invariants</h2>
@@ -19,8 +19,8 @@
  *       deleted only if all remaining points could be read, none needs it, and it is a day old.
  *       Points keep their order when the clock jumps, and a jump makes no point older.
  *   <li>A complete point has every record that the cluster had from the round's start to its end.
- *       Transactions that were committed before the round are whole, and no group is past results
- *       that the point lacks, unless the point has a warning.
+ *   <li>A point keeps its {@link io.gofka.backup.format.Guarantee}. A round that can't prove a
+ *       level names a lower level, and the cause.
  *   <li>A restore writes only to topics that it has created. Batches and offsets equal the
  *       source's, except for leader epochs. Topics take clients' records only when they are whole.
  *   <li>Aborted records never become committed. A restore aborts transactions that were open.

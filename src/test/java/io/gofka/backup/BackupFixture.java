@@ -1,5 +1,6 @@
 package io.gofka.backup;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.restore.Restore;
 import io.gofka.backup.restore.RestorePlan;
@@ -80,15 +81,23 @@ final class BackupFixture {
   }
 
   Round.Result round(Backup backup, String clusterId, boolean isFull) {
-    var selection =
-        new MirrorImage("backup", "", clusterId, ".*", "", ".*", Set.of(), Map.of(), false, 0, 0);
+    var selection = selection(clusterId, cluster.selection.topics(), cluster.selection.groups());
     try {
       return new Round(
-              backup, cluster, new Round.Options(selection, keepMs, isFull), random, Progress.NONE)
+              backup,
+              cluster,
+              new Round.Options(selection, keepMs, isFull, true),
+              random,
+              Progress.NONE)
           .run();
     } finally {
       cluster.endCommand();
     }
+  }
+
+  static MirrorImage selection(String clusterId, String topics, String groups) {
+    return new MirrorImage(
+        "backup", "", clusterId, topics, "", groups, Set.of(), Map.of(), false, 0, 0);
   }
 
   Cleanup.Deleted expire() {
@@ -109,14 +118,11 @@ final class BackupFixture {
         .plan();
   }
 
-  void restore(SimulatedTarget target, Selection selection) {
-    var unused =
-        new Restore(
-                plan(target, selection),
-                new ChainReader(storage, Runnable::run),
-                target,
-                Progress.NONE)
-            .carryOut();
+  @CanIgnoreReturnValue
+  Restore.Outcome restore(SimulatedTarget target, Selection selection) {
+    return new Restore(
+            plan(target, selection), new ChainReader(storage, Runnable::run), target, Progress.NONE)
+        .carryOut();
   }
 
   static Selection at(PointName point) {

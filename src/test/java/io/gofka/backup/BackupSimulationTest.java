@@ -16,6 +16,7 @@ import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
+import io.gofka.mirror.plan.GroupView;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RawRecords;
 import io.gofka.protocol.record.RecordBatch;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
  * and restored again after each expiry. The command's clock jumps between rounds and during rounds.
  */
 class BackupSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(3, 60, 10);
+  private static final Seeds SEEDS = Seeds.of(3, 60, 5);
   private static final int ROUNDS = 25;
   private static final int MAX_FORWARD_JUMPS = 3;
 
@@ -178,7 +179,8 @@ class BackupSimulationTest {
           (name, logs) ->
               IntStream.range(0, logs.size())
                   .forEach(i -> before.put(new TopicPartition(name, i), logs.get(i).batches())));
-      var offsets = new TreeMap<>(cluster.offsets);
+      Set<Map<TopicPartition, GroupView.Offset>> offsets = new HashSet<>();
+      cluster.meanwhile = () -> offsets.add(Map.copyOf(cluster.offsets));
       Round.Result result =
           fixture.round(backup, SimulatedCluster.ID, random.nextInt(30) == 0 && cluster.isFaulty);
       Map.of(
@@ -199,7 +201,9 @@ class BackupSimulationTest {
         before.forEach(
             (name, batches) ->
                 check(name, batches, target.topics.get(name.topic()).logs.get(name.partition())));
-        assertEquals(offsets, target.groups.getOrDefault(SimulatedCluster.GROUP, Map.of()));
+        assertTrue(
+            offsets.contains(target.groups.getOrDefault(SimulatedCluster.GROUP, Map.of())),
+            "the group has had these offsets during the round: " + target.groups);
         restored.put(result.name(), content(target));
       }
       return result;

@@ -4,6 +4,7 @@ import static io.gofka.backup.BackupFixture.DAY_MS;
 import static io.gofka.backup.BackupFixture.HOUR_MS;
 import static io.gofka.backup.restore.Selection.EVERYTHING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import io.gofka.backup.restore.Selection;
 import io.gofka.backup.run.Round;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.plan.GroupView;
@@ -91,7 +93,8 @@ class BackupTest {
   }
 
   @Test
-  void roundWaitsForAnOpenTransactionAndWarnsIfItStaysOpen() {
+  void roundWithoutAHoldWaitsForAnOpenTransactionAndWarnsIfItStaysOpen() {
+    cluster.coordinators.refusal = ErrorCode.UNSUPPORTED_VERSION;
     while (plain.lastStableOffset() == plain.logEndOffset()) {
       plain.produce(true);
     }
@@ -219,10 +222,8 @@ class BackupTest {
     Round.Result result = fixture.round();
 
     assertEquals(Map.of(), result.point().groups());
-    assertEquals(
-        List.of("Topic 'lossy' is incomplete. It has changed during the round."),
-        result.point().problems());
-    assertTrue(fixture.round().name().isComplete());
+    assertEquals(List.of(), result.point().problems());
+    assertEquals(crcs(cluster.log(lossy).batches()), crcs(restoredBatches(lossy)));
   }
 
   @Test
@@ -239,14 +240,14 @@ class BackupTest {
   }
 
   @Test
-  void topicWhoseRestoreBeginsDuringARoundIsLeftToTheNextRound() {
+  void topicWhoseRestoreBeginsDuringARoundDoesNotPassForComplete() {
     cluster.afterReadingGroups =
         () -> {
           cluster.addPartition("late");
           cluster.restoring.add("late");
         };
 
-    assertEquals(Optional.empty(), fixture.round().point().topic("late"));
+    assertFalse(fixture.round().point().topic("late").orElseThrow().isComplete());
     cluster.restoring.clear();
     assertTrue(fixture.round().point().topic("late").orElseThrow().isComplete());
   }

@@ -10,19 +10,24 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.login.Session;
+import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.copy.SourceLogs;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.mirror.plan.Listing;
-import io.gofka.mirror.plan.PlannedPromotion.End;
+import io.gofka.mirror.plan.MirrorSelection;
 import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.SourceView;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
+import io.gofka.protocol.message.HoldCommitsRequest;
+import io.gofka.protocol.message.HoldCommitsResponse;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.tools.admin.TopicListing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,10 +37,13 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A cluster of {@link SimulatedSource}s as a backup's command sees it, with virtual time. Its logs
@@ -59,6 +67,20 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   final Map<TopicPartition, GroupView.Offset> offsets = new TreeMap<>();
   final Set<String> forbidden = new HashSet<>();
   final Set<String> restoring = new HashSet<>();
+  final Set<String> mirrored = new HashSet<>();
+  final Set<String> compacted = new HashSet<>(Set.of("table"));
+  final Set<String> unreadableGroups = new HashSet<>();
+
+  /** Of the share group "workers". */
+  final Map<TopicPartition, GroupView.Offset> startOffsets = new TreeMap<>();
+
+  final SimulatedCoordinators coordinators = new SimulatedCoordinators(this::nowMs);
+  String group = GROUP;
+  MirrorImage selection = BackupFixture.selection(ID, ".*", ".*");
+
+  /** Runs before each event, and between any two values that a request reads. */
+  Runnable meanwhile = () -> {};
+
   Runnable afterReadingGroups = () -> {};
   Consumer<SessionFetcher.From> beforeFetch = from -> {};
   long retentionMs = 604_800_000;
@@ -164,6 +186,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
       } else if (random.nextInt(10) == 0) {
         topics.values().forEach(logs -> logs.forEach(SimulatedSource::settle));
       }
+      meanwhile.run();
       next.action.run();
     }
     isOnLoop = false;
@@ -222,20 +245,65 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   }
 
   @Override
-  public Map<String, UUID> topicIds() {
-    Map<String, UUID> ids = new HashMap<>();
-    topics.forEach((name, logs) -> ids.put(name, logs.get(0).leader().topicId()));
-    return ids;
+  public TopicListing topics() {
+    Map<String, TopicLayout> layouts = new HashMap<>();
+    topics.keySet().forEach(name -> layouts.put(name, layoutOf(name)));
+    return new TopicListing(ID, layouts, Map.of());
   }
 
   @Override
-  public Listing<Set<String>> restoringTopics() {
-    return Listing.of(Set.copyOf(restoring));
+  public List<TopicListing> topicsOfEachBroker() {
+    meanwhile.run();
+    return List.of(topics());
+  }
+
+  @Override
+  public Listing<ReadOnlyTopics> readOnlyTopics() {
+    return Listing.of(new ReadOnlyTopics(Set.copyOf(restoring), Set.copyOf(mirrored)));
+  }
+
+  @Override
+  public Listing<Map<String, GroupView>> groups() {
+    Map<String, GroupView> all = new HashMap<>(selected(group, offsets));
+    unreadableGroups.forEach(it -> all.put(it, new GroupView(0, Set.of(), Map.of(), "forbidden")));
+    return Listing.of(all);
+  }
+
+  @Override
+  public Listing<Map<String, GroupView>> shareGroups() {
+    return Listing.of(selected("workers", startOffsets));
+  }
+
+  private Map<String, GroupView> selected(String name, Map<TopicPartition, GroupView.Offset> of) {
+    meanwhile.run();
+    return new MirrorSelection(selection).hasGroup(name)
+        ? Map.of(name, new GroupView(1, Set.of(), Map.copyOf(of)))
+        : Map.of();
+  }
+
+  @Override
+  public Set<Integer> brokers() {
+    return new TreeSet<>(IntStream.range(0, SimulatedCoordinators.COUNT).boxed().toList());
+  }
+
+  /** A request or its answer may be lost. */
+  @Override
+  public Map<Integer, HoldCommitsResponse> hold(
+      Set<Integer> brokers, HoldCommitsRequest request, long waitMs) {
+    var lost = new HoldCommitsResponse().errorCode(ErrorCode.BROKER_NOT_AVAILABLE.code());
+    Map<Integer, HoldCommitsResponse> answers = new TreeMap<>();
+    for (int broker : brokers) {
+      maybeKill(100);
+      meanwhile.run();
+      HoldCommitsResponse answer = fails(30) ? lost : coordinators.answer(broker, request);
+      answers.put(broker, fails(30) ? lost : answer);
+    }
+    return answers;
   }
 
   @Override
   public Listing<SourceView> read(List<SourceReader.Copied> earlier) {
-    var groups = Map.of(GROUP, new GroupView(1, Set.of(), Map.copyOf(offsets)));
+    var groups = groups();
     afterReadingGroups.run();
     afterReadingGroups = () -> {};
     Map<String, Listing<SourceView.Topic>> view = new HashMap<>();
@@ -245,7 +313,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
               new SourceView.Settings(
                   Map.of(
                       "cleanup.policy",
-                      name.equals("table") ? "compact" : "delete",
+                      compacted.contains(name) ? "compact" : "delete",
                       "retention.ms",
                       "" + retentionMs,
                       "retention.bytes",
@@ -263,16 +331,33 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
                       new SourceView.Topic(
                           logs.get(0).leader().topicId(), logs.size(), 3, Listing.of(settings))));
         });
-    return Listing.of(new SourceView(ID, view, Listing.of(groups), Listing.failed("")));
+    view.keySet().removeIf(name -> !new MirrorSelection(selection).hasTopic(name));
+    return Listing.of(new SourceView(ID, view, groups, Listing.failed("")));
   }
 
-  /** The client repeats the question until a new leader's high watermark has caught up. */
   @Override
-  public Listing<Map<TopicPartition, End>> ends(List<TopicPartition> partitions) {
-    Map<TopicPartition, End> ends = new HashMap<>();
-    for (TopicPartition name : partitions) {
+  public Listing<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> partitions) {
+    return ends(partitions, SimulatedSource::logEndOffset);
+  }
+
+  @Override
+  public Listing<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> partitions) {
+    return ends(partitions, SimulatedSource::lastStableOffset);
+  }
+
+  /**
+   * Leaders answer in any order. The client repeats the question until a new leader's high
+   * watermark has caught up.
+   */
+  private Listing<Map<TopicPartition, Long>> ends(
+      List<TopicPartition> partitions, ToLongFunction<SimulatedSource> end) {
+    List<TopicPartition> shuffled = new ArrayList<>(partitions);
+    Collections.shuffle(shuffled, random);
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    for (TopicPartition name : shuffled) {
+      meanwhile.run();
       log(name).settle();
-      ends.put(name, new End(log(name).logEndOffset(), log(name).lastStableOffset()));
+      ends.put(name, end.applyAsLong(log(name)));
     }
     return Listing.of(ends);
   }
@@ -326,21 +411,21 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
 
   @Override
   public Future<TopicLayout> layout(String topic) {
-    return ask(
-        () -> {
-          List<PartitionLayout> partitions = new ArrayList<>();
-          for (SimulatedSource log : topics.get(topic)) {
-            partitions.add(
-                new PartitionLayout(
-                    new TopicPartition(topic, partitions.size()),
-                    log.leader().nodeId(),
-                    log.leader().epoch(),
-                    List.of(),
-                    List.of()));
-          }
-          return new TopicLayout(
-              topic, topics.get(topic).get(0).leader().topicId(), false, partitions);
-        });
+    return ask(() -> layoutOf(topic));
+  }
+
+  private TopicLayout layoutOf(String topic) {
+    List<PartitionLayout> partitions = new ArrayList<>();
+    for (SimulatedSource log : topics.get(topic)) {
+      partitions.add(
+          new PartitionLayout(
+              new TopicPartition(topic, partitions.size()),
+              log.leader().nodeId(),
+              log.leader().epoch(),
+              List.of(),
+              List.of()));
+    }
+    return new TopicLayout(topic, topics.get(topic).get(0).leader().topicId(), false, partitions);
   }
 
   @Override

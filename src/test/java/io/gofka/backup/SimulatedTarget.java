@@ -62,6 +62,11 @@ final class SimulatedTarget implements RestoreTarget {
 
   final Map<String, Topic> topics = new TreeMap<>();
   final Map<String, Map<TopicPartition, GroupView.Offset>> groups = new TreeMap<>();
+  final Map<String, Map<TopicPartition, GroupView.Offset>> shareGroups = new TreeMap<>();
+
+  /** Names of topics and groups. */
+  final Set<String> refused = new HashSet<>();
+
   final Set<String> groupsWithMembers = new HashSet<>();
   int brokers = 3;
   boolean isFaulty;
@@ -158,11 +163,13 @@ final class SimulatedTarget implements RestoreTarget {
   @Override
   public List<String> update(UpdateRestoreRequest request) {
     for (var wanted : request.topics()) {
-      if (wanted.grows()) {
+      if (refused.contains(wanted.name())) {
+        throw new Refusal("it is odd");
+      } else if (wanted.grows()) {
         List<Log> logs = topics.get(wanted.name()).logs;
         assertTrue(wanted.partitions() - logs.size() <= MAX_CHANGES);
         Stream.generate(Log::new).limit(wanted.partitions() - logs.size()).forEach(logs::add);
-      } else if (!request.finishes()) {
+      } else if (!request.finishes() && !created.contains(wanted.name())) {
         assertTrue(wanted.partitions() + wanted.configs().size() <= MAX_CHANGES);
         assertFalse(topics.containsKey(wanted.name()));
         topics.put(wanted.name(), new Topic(new UUID(2, topics.size()), wanted.partitions()));
@@ -247,10 +254,25 @@ final class SimulatedTarget implements RestoreTarget {
 
   @Override
   public void commit(String group, Map<TopicIdPartition, GroupView.Offset> offsets) {
+    set(groups, group, offsets);
+  }
+
+  @Override
+  public void setStartOffsets(String group, Map<TopicIdPartition, GroupView.Offset> offsets) {
+    set(shareGroups, group, offsets);
+  }
+
+  private void set(
+      Map<String, Map<TopicPartition, GroupView.Offset>> ofItsType,
+      String group,
+      Map<TopicIdPartition, GroupView.Offset> offsets) {
     maybeKill();
+    if (refused.contains(group)) {
+      throw new Refusal("it is odd");
+    }
     offsets.forEach(
         (at, offset) ->
-            groups
+            ofItsType
                 .computeIfAbsent(group, name -> new TreeMap<>())
                 .put(at.topicPartition(), offset));
   }

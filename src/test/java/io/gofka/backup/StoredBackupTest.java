@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.backup.format.Guarantee;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.restore.Restore;
 import io.gofka.backup.restore.RestorePlan;
@@ -35,7 +36,10 @@ class StoredBackupTest {
     var chains = new ChainReader(backup.storage(), Runnable::run);
     var target = new SimulatedTarget(new Random(0), backup.names().last().timestampMs());
     RestorePlan plan = new RestorePlanner(backup, chains, target, Selection.EVERYTHING).plan();
-    assertEquals(List.of(), new Restore(plan, chains, target, Progress.NONE).carryOut());
+    assertEquals(
+        new Restore.Outcome(2, 1, List.of(), List.of()),
+        new Restore(plan, chains, target, Progress.NONE).carryOut());
+    assertEquals(Guarantee.Level.NONE, plan.guarantee().level());
 
     SimulatedTarget.Topic orders = target.topics.get("orders");
     assertEquals(List.of("0 a", "1 b", "2 c", "3 d"), keys(orders.logs.get(0)));

@@ -15,6 +15,8 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.mirror.plan.MirroredSettings;
 import io.gofka.mirror.plan.SourceView;
+import io.gofka.platform.config.ConfigError;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.UpdateMirrorCommand;
@@ -109,6 +111,10 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
         }
       }
     }
+    TopicConfigs.KEYS.validate(overrides).stream()
+        .map(ConfigError::key)
+        .distinct()
+        .forEach(key -> omitted.add(topic.name() + ": " + key + "=" + overrides.remove(key)));
     var taken = MirroredSettings.of(topic.name(), source, image, broker.config().get());
     taken.omitted().forEach(setting -> omitted.add(topic.name() + ": " + setting));
     overrides.putAll(taken.overrides());

@@ -1,7 +1,10 @@
 package io.gofka.backup.format;
 
+import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +34,27 @@ public record Piece(int partition, long fromOffset, ByteBuf records) {
   public long endOffset() {
     List<RecordBatch> batches = batches();
     return batches.get(batches.size() - 1).nextOffset();
+  }
+
+  /**
+   * The records before an offset, which lies beyond the first batch's base offset. Only a source
+   * that forms its batches anew sends a batch that reaches across an earlier high watermark.
+   */
+  public Piece before(long offset) {
+    ByteBuf kept = Unpooled.buffer();
+    for (RecordBatch batch : batches()) {
+      if (batch.nextOffset() <= offset) {
+        kept.writeBytes(batch.bytes(), batch.start(), batch.sizeInBytes());
+      } else if (batch.baseOffset() < offset) {
+        var thinning = new BatchThinning(Unpooled.buffer(), Unpooled.buffer());
+        try {
+          thinning.cutFrom(batch, offset, kept);
+        } finally {
+          thinning.release();
+        }
+      }
+    }
+    return new Piece(partition, fromOffset, Unpooled.wrappedBuffer(ByteBufUtil.getBytes(kept)));
   }
 
   public static byte[] pack(PackName name, List<Piece> pieces) {

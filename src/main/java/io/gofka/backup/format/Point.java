@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A cluster after a round.
@@ -17,6 +20,8 @@ import java.util.TreeMap;
  * @param groupsProblem why groups are missing; empty if none is
  * @param clusterFile ACLs, quotas, user groups and groups' settings; empty if they can't be read
  * @param warnings sentences for users
+ * @param shareGroups their start offsets
+ * @param positionTopics the topics in which Kafka Connect or MirrorMaker keep positions
  */
 public record Point(
     String clusterId,
@@ -26,7 +31,18 @@ public record Point(
     String groupsProblem,
     Map<String, Map<TopicPartition, GroupView.Offset>> groups,
     String clusterFile,
-    List<String> warnings) {
+    List<String> warnings,
+    Map<String, Map<TopicPartition, GroupView.Offset>> shareGroups,
+    Guarantee guarantee,
+    SortedSet<String> positionTopics,
+    LeftOut leftOut) {
+
+  /** Groups of all types. */
+  public SortedMap<String, Map<TopicPartition, GroupView.Offset>> allGroups() {
+    var all = new TreeMap<>(shareGroups);
+    all.putAll(groups);
+    return all;
+  }
 
   public Optional<SavedTopic> topic(String name) {
     return topics.stream().filter(topic -> topic.name().equals(name)).findAny();
@@ -47,6 +63,25 @@ public record Point(
   }
 
   public Point without(String topic) {
+    var otherPositions = new TreeSet<>(positionTopics);
+    otherPositions.remove(topic);
+    return new Point(
+        clusterId,
+        beganMs,
+        keepMs,
+        topics.stream().filter(it -> !it.name().equals(topic)).toList(),
+        groupsProblem,
+        without(groups, topic),
+        clusterFile,
+        warnings,
+        without(shareGroups, topic),
+        guarantee,
+        otherPositions,
+        leftOut);
+  }
+
+  private static Map<String, Map<TopicPartition, GroupView.Offset>> without(
+      Map<String, Map<TopicPartition, GroupView.Offset>> groups, String topic) {
     Map<String, Map<TopicPartition, GroupView.Offset>> rest = new TreeMap<>();
     groups.forEach(
         (group, offsets) -> {
@@ -56,8 +91,6 @@ public record Point(
             rest.put(group, kept);
           }
         });
-    var others = topics.stream().filter(it -> !it.name().equals(topic)).toList();
-    return new Point(
-        clusterId, beganMs, keepMs, others, groupsProblem, rest, clusterFile, warnings);
+    return rest;
   }
 }

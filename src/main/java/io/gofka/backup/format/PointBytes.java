@@ -26,7 +26,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -44,6 +46,9 @@ public final class PointBytes {
   /** A point's objects take several times the size of its body. */
   private static final long MAX_BODY_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+  private static final String WITHOUT_CUT =
+      "Release 0.4.0 has written the point. It copies each partition up to another moment, and saves no share groups.";
+
   private PointBytes() {}
 
   public static byte[] write(PointName name, Point point) {
@@ -54,12 +59,16 @@ public final class PointBytes {
       out.writeLong(point.keepMs());
       write(out, point.topics(), topic -> write(out, topic));
       write(out, point.groupsProblem());
-      write(
-          out,
-          new TreeMap<>(point.groups()).entrySet(),
-          group -> write(out, group.getKey(), group.getValue()));
+      writeGroups(out, point.groups());
       write(out, point.clusterFile());
       write(out, point.warnings(), warning -> write(out, warning));
+      writeGroups(out, point.shareGroups());
+      write(out, point.guarantee().level().text());
+      write(out, point.guarantee().cause());
+      write(out, point.guarantee().exceptions(), exception -> write(out, exception));
+      write(out, point.positionTopics(), topic -> write(out, topic));
+      writeTimes(out, point.leftOut().topics());
+      writeTimes(out, point.leftOut().groups());
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -110,6 +119,26 @@ public final class PointBytes {
         });
   }
 
+  private static void writeTimes(DataOutputStream out, Map<String, Long> byName)
+      throws IOException {
+    write(
+        out,
+        byName.entrySet(),
+        entry -> {
+          write(out, entry.getKey());
+          out.writeLong(entry.getValue());
+        });
+  }
+
+  private static void writeGroups(
+      DataOutputStream out, Map<String, Map<TopicPartition, GroupView.Offset>> groups)
+      throws IOException {
+    write(
+        out,
+        new TreeMap<>(groups).entrySet(),
+        group -> write(out, group.getKey(), group.getValue()));
+  }
+
   private static void write(
       DataOutputStream out, String group, Map<TopicPartition, GroupView.Offset> offsets)
       throws IOException {
@@ -155,18 +184,50 @@ public final class PointBytes {
           }
         };
     try (var in = new DataInputStream(new BufferedInputStream(inflated))) {
-      return new Point(
-          string(in),
-          in.readLong(),
-          in.readLong(),
-          list(in, () -> topic(in)),
-          string(in),
-          map(in, () -> Map.entry(string(in), offsets(in))),
-          string(in),
-          list(in, () -> string(in)));
+      return point(in);
     } catch (IOException | IllegalArgumentException wrong) {
       throw Frame.damaged(name.key(), "its content can't be read (" + wrong + ")");
     }
+  }
+
+  private static Point point(DataInputStream in) throws IOException {
+    String clusterId = string(in);
+    long beganMs = in.readLong();
+    long keepMs = in.readLong();
+    List<SavedTopic> topics = list(in, () -> topic(in));
+    String groupsProblem = string(in);
+    var groups = groups(in);
+    String clusterFile = string(in);
+    List<String> warnings = list(in, () -> string(in));
+    in.mark(1);
+    boolean goesOn = in.read() >= 0;
+    in.reset();
+    return new Point(
+        clusterId,
+        beganMs,
+        keepMs,
+        topics,
+        groupsProblem,
+        groups,
+        clusterFile,
+        warnings,
+        goesOn ? groups(in) : Map.of(),
+        goesOn ? guarantee(in) : Guarantee.none(WITHOUT_CUT),
+        new TreeSet<>(goesOn ? list(in, () -> string(in)) : List.<String>of()),
+        goesOn ? new LeftOut(times(in), times(in)) : LeftOut.NOTHING);
+  }
+
+  private static Map<String, Map<TopicPartition, GroupView.Offset>> groups(DataInputStream in)
+      throws IOException {
+    return map(in, () -> Map.entry(string(in), offsets(in)));
+  }
+
+  private static Guarantee guarantee(DataInputStream in) throws IOException {
+    return new Guarantee(Guarantee.Level.of(string(in)), string(in), list(in, () -> string(in)));
+  }
+
+  private static SortedMap<String, Long> times(DataInputStream in) throws IOException {
+    return map(in, () -> Map.entry(string(in), in.readLong()));
   }
 
   private static SavedTopic topic(DataInputStream in) throws IOException {
@@ -220,9 +281,9 @@ public final class PointBytes {
                 new GroupView.Offset(in.readLong(), string(in))));
   }
 
-  private static <K extends Comparable<K>, V> Map<K, V> map(
+  private static <K extends Comparable<K>, V> SortedMap<K, V> map(
       DataInputStream in, Reader<Map.Entry<K, V>> reader) throws IOException {
-    Map<K, V> map = new TreeMap<>();
+    SortedMap<K, V> map = new TreeMap<>();
     list(in, reader).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
     return map;
   }

@@ -81,6 +81,19 @@
  * list     warnings: string
  * </pre>
  *
+ * <p>A point of release 0.4.0 ends there. A reader ignores what follows the fields that it knows,
+ * so that release also reads, continues and expires points with these further fields:
+ *
+ * <pre>
+ * list     share groups, like the groups; the offsets are start offsets, without metadata
+ * string   the guarantee: exactly-once, at-least-once or none
+ * string   why the guarantee isn't higher
+ * list     exceptions from the guarantee: string
+ * list     topics that hold positions: string
+ * list     left-out topics: string name, int64 TIME of the last point that has the topic
+ * list     left-out groups, likewise
+ * </pre>
+ *
  * <p>A mark says that the partition's batches from this offset on are in this pack and later packs.
  * Pieces in packs before the first mark must be ignored: the cluster may have had other records at
  * their offsets. A partition without marks has no records.

@@ -31,13 +31,17 @@ import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
 import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.doctor.Words;
 import io.netty.buffer.ByteBuf;
 import io.smallrye.mutiny.Uni;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -51,6 +55,14 @@ public final class ClientTarget implements RestoreTarget {
 
   /** How long a fetch waits, as for a batch in tiered storage. */
   private static final int FETCH_WAIT_MS = 5_000;
+
+  private static final Set<ErrorCode> TOPIC_REFUSALS =
+      EnumSet.of(
+          ErrorCode.INVALID_TOPIC_EXCEPTION,
+          ErrorCode.TOPIC_ALREADY_EXISTS,
+          ErrorCode.INVALID_PARTITIONS,
+          ErrorCode.INVALID_CONFIG,
+          ErrorCode.POLICY_VIOLATION);
 
   private final Tools tools;
   private Map<String, TopicLayout> layouts = Map.of();
@@ -144,13 +156,24 @@ public final class ClientTarget implements RestoreTarget {
   @Override
   public boolean hasMembers(String group) {
     try {
-      await(tools.groups().requireNoMembers(group));
+      aboutGroup(tools.groups().requireNoMembers(group));
       return false;
     } catch (GofkaException.Refused refused) {
       if (!hasCode(refused, ErrorCode.NON_EMPTY_GROUP)) {
         throw refused;
       }
       return true;
+    }
+  }
+
+  /** A group with members is no {@link Refusal}: the user stops them, and repeats the command. */
+  private static void aboutGroup(Uni<Void> answer) {
+    try {
+      await(answer);
+    } catch (GofkaException.Refused | GofkaException.AccessDenied refused) {
+      throw hasCode(refused, ErrorCode.NON_EMPTY_GROUP)
+          ? refused
+          : new Refusal(Words.reason(refused));
     }
   }
 
@@ -193,6 +216,9 @@ public final class ClientTarget implements RestoreTarget {
     while (true) {
       UpdateRestoreResponse answer = await(tools.askOnce(Call.of(request, WAIT_MS)));
       ErrorCode error = ErrorCode.of(answer.errorCode());
+      if (TOPIC_REFUSALS.contains(error)) {
+        throw new Refusal(AdminCalls.reason(error, answer.errorMessage()));
+      }
       if (error != ErrorCode.RESOURCE_NOT_FOUND && error != ErrorCode.REQUEST_TIMED_OUT) {
         AdminCalls.check(answer.errorCode(), answer.errorMessage());
         return answer.omitted();
@@ -276,11 +302,23 @@ public final class ClientTarget implements RestoreTarget {
                         .partitionIndex(at.partition())
                         .committedOffset(offset.offset())
                         .committedMetadata(offset.metadata())));
-    await(
+    aboutGroup(
         tools
             .groups()
             .commitOffsets(
                 new OffsetCommitRequest().groupId(group).topics(List.copyOf(topics.values()))));
+  }
+
+  @Override
+  public void setStartOffsets(String group, Map<TopicIdPartition, GroupView.Offset> offsets) {
+    Map<String, Map<Integer, Long>> byTopic = new TreeMap<>();
+    offsets.forEach(
+        (at, start) ->
+            byTopic
+                .computeIfAbsent(at.topic(), name -> new TreeMap<>())
+                .put(at.partition(), start.offset()));
+    byTopic.forEach(
+        (topic, starts) -> aboutGroup(tools.groups().setStartOffsets(group, topic, starts)));
   }
 
   @Override

@@ -4,9 +4,11 @@ import io.gofka.backup.BackupException;
 import io.gofka.backup.Progress;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.restore.RestoreTarget.Created;
+import io.gofka.backup.restore.RestoreTarget.Refusal;
 import io.gofka.backup.restore.RestoreTarget.Unfinished;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.protocol.message.UpdateRestoreRequest;
@@ -15,12 +17,15 @@ import io.gofka.protocol.message.UpdateRestoreRequest.RestoredTopic;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Carries out a plan, with the steps that the package describes. Each step may be repeated. */
@@ -28,6 +33,16 @@ public final class Restore {
   /** Partitions and settings in one request; the controller does nothing else meanwhile. */
   private static final int MAX_CHANGES = 1_000;
 
+  /**
+   * @param topics how many are restored
+   * @param groups how many have got offsets
+   * @param skipped sentences on the topics and groups that are not restored
+   * @param omittedSettings that the cluster has not taken
+   */
+  public record Outcome(
+      int topics, int groups, List<String> skipped, List<String> omittedSettings) {}
+
+  private final List<String> skipped = new ArrayList<>();
   private final RestorePlan plan;
   private final ChainReader chains;
   private final RestoreTarget target;
@@ -40,11 +55,11 @@ public final class Restore {
     this.progress = progress;
   }
 
-  /** Returns the settings that the cluster has not taken. */
-  public List<String> carryOut() {
+  public Outcome carryOut() {
+    skipped.addAll(plan.skipped());
     if (plan.topics().isEmpty()) {
-      commit(target.topics());
-      return List.of();
+      int groups = commit(target.topics());
+      return new Outcome(0, groups, skipped, List.of());
     }
     if (!plan.isContinued()) {
       target.begin(plan.restore(), plan.point().toString(), plan.backupClusterId());
@@ -52,34 +67,59 @@ public final class Restore {
     Map<String, Created> created = create();
     Map<UUID, RestorePlan.Topic> copying = new LinkedHashMap<>();
     plan.topics().stream()
+        .filter(it -> created.containsKey(it.name()))
         .filter(it -> created.get(it.name()).state() == State.COPYING)
         .forEach(it -> copying.put(created.get(it.name()).id(), it));
     new LogWriter(target, plan.restore(), progress).write(copying, chains);
-    commit(
-        copying.entrySet().stream()
-            .collect(Collectors.toMap(it -> it.getValue().name(), Map.Entry::getKey)));
-    List<String> omitted =
-        update(
+    int groups =
+        commit(
+            copying.entrySet().stream()
+                .collect(Collectors.toMap(it -> it.getValue().name(), Map.Entry::getKey)));
+    List<String> omitted = new ArrayList<>();
+    requests(
             true,
-            copying.entrySet().stream().map(it -> finished(it.getKey(), it.getValue())).toList());
-    awaitPromotion(created.values().stream().map(Created::id).toList());
+            copying.entrySet().stream().map(it -> finished(it.getKey(), it.getValue())).toList())
+        .forEach(request -> omitted.addAll(target.update(request)));
+    if (!created.isEmpty()) {
+      awaitPromotion(created.values().stream().map(Created::id).toList());
+    }
     target.remove(plan.restore());
-    return omitted;
+    return new Outcome(created.size(), groups, skipped, omitted);
   }
 
   /** A topic with many partitions gets them in steps, because the controller limits a request. */
   private Map<String, Created> create() {
+    Set<String> refused = new HashSet<>();
     List<RestoredTopic> steps = List.of();
     while (true) {
-      Map<String, Created> created = await(steps);
+      Map<String, Created> created =
+          await(steps.stream().filter(it -> !refused.contains(it.name())).toList());
       steps =
           plan.topics().stream()
+              .filter(topic -> !refused.contains(topic.name()))
               .flatMap(topic -> nextStep(topic, created.get(topic.name())).stream())
               .toList();
       if (steps.isEmpty()) {
         return created;
       }
-      update(false, steps);
+      requests(false, steps).forEach(request -> create(request, refused));
+    }
+  }
+
+  /** An answer names only the first refusal, so the topics are then asked for one by one. */
+  private void create(UpdateRestoreRequest request, Set<String> refused) {
+    try {
+      var unused = target.update(request);
+    } catch (Refusal refusal) {
+      RestoredTopic first = request.topics().get(0);
+      if (request.topics().size() > 1) {
+        request.topics().forEach(it -> create(requests(false, List.of(it)).get(0), refused));
+      } else if (first.grows()) {
+        throw refusal; // The half-created topic belongs to the restore.
+      } else {
+        refused.add(first.name());
+        skipped.add(refusal.about("Topic", first.name()));
+      }
     }
   }
 
@@ -147,8 +187,8 @@ public final class Restore {
     return request;
   }
 
-  private List<String> update(boolean finishes, List<RestoredTopic> topics) {
-    List<String> omitted = new ArrayList<>();
+  private List<UpdateRestoreRequest> requests(boolean finishes, List<RestoredTopic> topics) {
+    List<UpdateRestoreRequest> requests = new ArrayList<>();
     Deque<RestoredTopic> rest = new ArrayDeque<>(topics);
     while (!rest.isEmpty()) {
       var request = new UpdateRestoreRequest().name(plan.restore()).finishes(finishes);
@@ -157,17 +197,27 @@ public final class Restore {
         changes += changes(rest.peek());
         request.topics().add(rest.remove());
       }
-      omitted.addAll(target.update(request));
+      requests.add(request);
     }
-    return omitted;
+    return requests;
   }
 
   private static long changes(RestoredTopic topic) {
     return (long) topic.partitions() + topic.configs().size();
   }
 
-  private void commit(Map<String, UUID> topicIds) {
-    for (var group : plan.groups().entrySet()) {
+  /** Returns how many groups have got their offsets. */
+  private int commit(Map<String, UUID> topicIds) {
+    return commit(plan.groups(), topicIds, target::commit)
+        + commit(plan.shareGroups(), topicIds, target::setStartOffsets);
+  }
+
+  private int commit(
+      Map<String, Map<TopicPartition, GroupView.Offset>> groups,
+      Map<String, UUID> topicIds,
+      BiConsumer<String, Map<TopicIdPartition, GroupView.Offset>> send) {
+    int count = 0;
+    for (var group : groups.entrySet()) {
       Map<TopicIdPartition, GroupView.Offset> offsets = new TreeMap<>();
       group
           .getValue()
@@ -179,10 +229,18 @@ public final class Restore {
                       offset);
                 }
               });
-      if (!offsets.isEmpty()) {
-        target.commit(group.getKey(), offsets);
+      try {
+        if (!offsets.isEmpty()) {
+          send.accept(group.getKey(), offsets);
+          count++;
+        }
+      } catch (Refusal refusal) {
+        skipped.add(
+            refusal.about("Group", group.getKey())
+                + " Set its offsets before its members start, as with --group.");
       }
     }
+    return count;
   }
 
   private void awaitPromotion(List<UUID> topicIds) {

@@ -1,5 +1,6 @@
 package io.gofka.backup.restore;
 
+import io.gofka.backup.format.Guarantee;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.common.TopicPartition;
@@ -14,6 +15,8 @@ import java.util.Map;
  * @param isContinued whether an earlier command has begun it
  * @param topics none if only offsets are restored
  * @param groups their offsets, with the topics' names in this cluster
+ * @param shareGroups their start offsets, likewise
+ * @param skipped sentences on the wanted topics and groups that can't be restored
  * @param notes sentences that the user should read first
  */
 public record RestorePlan(
@@ -21,8 +24,11 @@ public record RestorePlan(
     boolean isContinued,
     PointName point,
     String backupClusterId,
+    Guarantee guarantee,
     List<Topic> topics,
     Map<String, Map<TopicPartition, GroupView.Offset>> groups,
+    Map<String, Map<TopicPartition, GroupView.Offset>> shareGroups,
+    List<String> skipped,
     List<String> notes) {
 
   /**

@@ -40,6 +40,7 @@ public final class RestorePlanner {
   private final RestoreTarget target;
   private final Selection selection;
   private final List<String> notes = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
 
   public RestorePlanner(
       Backup backup, ChainReader chains, RestoreTarget target, Selection selection) {
@@ -53,7 +54,7 @@ public final class RestorePlanner {
    * @throws BackupException if the backup lacks something, or the cluster is in the way
    */
   public RestorePlan plan() {
-    PointName name = choose();
+    PointName name = new PointChoice(backup, selection, notes::add).choose();
     Point point = backup.read(name);
     String restore = selection.restoreName(point.clusterId());
     Optional<Unfinished> begun =
@@ -67,16 +68,20 @@ public final class RestorePlanner {
     Map<String, UUID> present = target.topics();
     long ageMs = Math.max(0, target.timestampMs() - point.beganMs());
     List<RestorePlan.Topic> topics =
-        selection.topicsOf(point).stream().map(saved -> topic(saved, ageMs)).toList();
+        completeTopics(point).stream().map(saved -> topic(saved, ageMs)).toList();
     if (topics.isEmpty() && !selection.isOnlyOffsets()) {
       throw new BackupException(
           Kind.BACKUP_NOT_FOUND, "The point " + name + " has no topic to restore.");
     }
     requireFree(topics.stream().filter(it -> !created.containsKey(it.name())).toList(), present);
-    var groups =
-        groups(
-            point,
-            selection.isOnlyOffsets() ? sameTopics(point, present) : unpromoted(topics, created));
+    Set<String> withOffsets =
+        selection.isOnlyOffsets() ? sameTopics(point, present) : unpromoted(topics, created);
+    var groups = groups(point.groups(), withOffsets);
+    var shareGroups = groups(point.shareGroups(), withOffsets);
+    requireNoMembers(List.of(groups, shareGroups));
+    if (selection.isEverything()) {
+      notes.addAll(MomentNotes.leftOut(point, backup.names()));
+    }
     if (begun.isEmpty()) {
       List<SavedTopic> saved = topics.stream().map(RestorePlan.Topic::saved).toList();
       notes.addAll(new EarlierPoints(backup, name).notes(saved));
@@ -89,61 +94,32 @@ public final class RestorePlanner {
     warnOfFewerReplicas(topics);
     warn(point, topics);
     return new RestorePlan(
-        restore, begun.isPresent(), name, point.clusterId(), topics, groups, notes);
+        restore,
+        begun.isPresent(),
+        name,
+        point.clusterId(),
+        point.guarantee(),
+        topics,
+        groups,
+        shareGroups,
+        skipped,
+        notes);
   }
 
-  /** The last point that has all that is wanted. */
-  private PointName choose() {
-    String lack = "";
-    for (PointName name : backup.until(selection.atMs())) {
-      Optional<String> missing = selection.lackOf(readCandidate(name));
-      if (missing.isEmpty()) {
-        if (!lack.isEmpty()) {
-          notes.add("Later points are passed over. " + lack);
-        }
-        selection.atMs().ifPresent(atMs -> noteRepeatedTime(name, atMs));
-        return name;
-      }
-      lack = lack.isEmpty() ? "The point " + name + " doesn't suffice: " + missing.get() : lack;
+  /** Only a restore of everything can have a point that lacks something. */
+  private List<SavedTopic> completeTopics(Point point) {
+    List<SavedTopic> wanted = selection.topicsOf(point);
+    wanted.stream()
+        .filter(topic -> !topic.isComplete())
+        .forEach(
+            topic ->
+                skipped.add(
+                    "Topic '%s' is incomplete in the point. %s"
+                        .formatted(topic.name(), topic.problem())));
+    if (selection.isEverything() && selection.hasGroups() && !point.groupsProblem().isEmpty()) {
+      skipped.add("The point lacks group offsets: " + point.groupsProblem());
     }
-    throw new BackupException(
-        Kind.BACKUP_NOT_FOUND,
-        lack.isEmpty()
-            ? "The backup has no point of that time or before; `gofka backup list` shows the times."
-            : "No point has what you ask for. " + lack);
-  }
-
-  /** Only the user knows which clock was right. A point's own time names that point. */
-  private void noteRepeatedTime(PointName chosen, long atMs) {
-    List<PointName> candidates = backup.lastCompleteBefore(atMs);
-    if (candidates.size() > 1 && chosen.timestampMs() != atMs) {
-      candidates.stream()
-          .filter(other -> other.clockEpoch() != chosen.clockEpoch())
-          .findFirst()
-          .ifPresent(
-              other ->
-                  notes.add(
-                      "The backup's clock was set back, and has passed the time of --at more than once. For the point that was written %s, use %s."
-                          .formatted(
-                              other.compareTo(chosen) > 0 ? "later" : "earlier",
-                              EarlierPoints.option(other))));
-    }
-  }
-
-  private Point readCandidate(PointName name) {
-    try {
-      return backup.read(name);
-    } catch (BackupException failure) {
-      PointName before = backup.names().lower(name);
-      throw failure.kind() == Kind.BACKUP_DAMAGED && before != null
-          ? new BackupException(
-              failure.kind(),
-              failure.getMessage()
-                  + " For the point before, use "
-                  + EarlierPoints.option(before)
-                  + ".")
-          : failure;
-    }
+    return wanted.stream().filter(SavedTopic::isComplete).toList();
   }
 
   private PointName pointOf(Unfinished begun, String restore) {
@@ -209,7 +185,7 @@ public final class RestorePlanner {
   private Set<String> sameTopics(Point point, Map<String, UUID> present) {
     Map<Boolean, List<String>> bySameness =
         selection.groups().stream()
-            .flatMap(group -> point.groups().get(group).keySet().stream())
+            .flatMap(group -> point.allGroups().get(group).keySet().stream())
             .map(TopicPartition::topic)
             .distinct()
             .sorted()
@@ -243,7 +219,7 @@ public final class RestorePlanner {
     }
     Map<Integer, Long> starts = target.logStartOffsets(saved.name());
     return selection.groups().stream()
-        .flatMap(group -> point.groups().get(group).keySet().stream())
+        .flatMap(group -> point.allGroups().get(group).keySet().stream())
         .filter(it -> it.topic().equals(saved.name()))
         .map(TopicPartition::partition)
         .distinct()
@@ -262,9 +238,9 @@ public final class RestorePlanner {
   }
 
   private Map<String, Map<TopicPartition, GroupView.Offset>> groups(
-      Point point, Set<String> topics) {
+      Map<String, Map<TopicPartition, GroupView.Offset>> saved, Set<String> topics) {
     Map<String, Map<TopicPartition, GroupView.Offset>> groups = new TreeMap<>();
-    for (var group : point.groups().entrySet()) {
+    for (var group : saved.entrySet()) {
       var offsets = new TreeMap<>(group.getValue());
       offsets.keySet().removeIf(partition -> !topics.contains(partition.topic()));
       if (selection.hasGroups()
@@ -273,7 +249,25 @@ public final class RestorePlanner {
         groups.put(group.getKey(), offsets);
       }
     }
-    List<String> active = groups.keySet().stream().filter(target::hasMembers).toList();
+    return groups;
+  }
+
+  /** Takes out the groups about which the cluster refuses to tell. */
+  private void requireNoMembers(
+      List<Map<String, Map<TopicPartition, GroupView.Offset>>> groupsOfEachType) {
+    List<String> active = new ArrayList<>();
+    for (var groups : groupsOfEachType) {
+      for (String group : List.copyOf(groups.keySet())) {
+        try {
+          if (target.hasMembers(group)) {
+            active.add(group);
+          }
+        } catch (RestoreTarget.Refusal refusal) {
+          groups.remove(group);
+          skipped.add(refusal.about("Group", group));
+        }
+      }
+    }
     if (!active.isEmpty()) {
       throw new BackupException(
           Kind.REFUSED,
@@ -282,7 +276,6 @@ public final class RestorePlanner {
               + ". Stop their consumers"
               + (selection.groups().isEmpty() ? ", or add --no-groups." : "."));
     }
-    return groups;
   }
 
   private void warnOfFewerReplicas(List<RestorePlan.Topic> topics) {
@@ -326,6 +319,13 @@ public final class RestorePlanner {
           "_schemas is not restored. The schema ids in the records may mean other schemas in this cluster.");
     }
     if (!topics.isEmpty() && selection.newName().isEmpty()) {
+      boolean isWhole =
+          topics.size() == point.topics().size()
+              && skipped.isEmpty()
+              && selection.hasGroups()
+              && selection.groups().isEmpty();
+      Set<String> names = topics.stream().map(RestorePlan.Topic::name).collect(Collectors.toSet());
+      notes.addAll(MomentNotes.guarantee(point, names, isWhole));
       notes.add(
           "New records will reuse the offsets after the point. Restart the topics' clients afterwards, and set back offsets that programs store themselves.");
     }

@@ -24,6 +24,19 @@ public interface RestoreTarget extends Clock {
    */
   record Unfinished(String point, Map<String, Created> topics) {}
 
+  /** The cluster refuses a topic or a group, and would refuse it again. */
+  final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public Refusal(String message) {
+      super(message);
+    }
+
+    String about(String kind, String name) {
+      return "%s '%s' is refused by the cluster: %s.".formatted(kind, name, getMessage());
+    }
+  }
+
   String clusterId();
 
   /** Fenced brokers included. */
@@ -40,11 +53,18 @@ public interface RestoreTarget extends Clock {
   /** The first batch that has this offset or a later offset; empty if the log has none. */
   Optional<BatchHeader> batchAt(TopicIdPartition partition, long offset);
 
+  /**
+   * @throws Refusal if the cluster doesn't tell
+   */
   boolean hasMembers(String group);
 
   void begin(String restore, String point, String backupClusterId);
 
-  /** Returns the omitted settings. */
+  /**
+   * Returns the omitted settings.
+   *
+   * @throws Refusal for the first topic that the cluster refuses; it has taken the other topics
+   */
   List<String> update(UpdateRestoreRequest request);
 
   /**
@@ -53,7 +73,13 @@ public interface RestoreTarget extends Clock {
   Map<TopicIdPartition, RestoredLog> write(
       String restore, Map<TopicIdPartition, RestoreWrite> writes);
 
+  /**
+   * @throws Refusal also if the group has got some of the offsets
+   */
   void commit(String group, Map<TopicIdPartition, GroupView.Offset> offsets);
+
+  /** As {@link #commit}, for a share group. */
+  void setStartOffsets(String group, Map<TopicIdPartition, GroupView.Offset> offsets);
 
   /** Why the topics don't take clients' records yet on all brokers; empty if they do. */
   List<String> waitingForPromotion(String restore, List<UUID> topicIds);

@@ -47,6 +47,11 @@ public record Selection(
     }
   }
 
+  /** Apart from what is excluded. */
+  boolean isEverything() {
+    return topics.isEmpty() && groups.isEmpty();
+  }
+
   boolean isOnlyOffsets() {
     return topics.isEmpty() && !groups.isEmpty();
   }
@@ -74,7 +79,7 @@ public record Selection(
             .map(it -> "it has no topic '" + it + "'.");
     Stream<String> missingGroups =
         groups.stream()
-            .filter(it -> !point.groups().containsKey(it))
+            .filter(it -> !point.allGroups().containsKey(it))
             .map(it -> "it has no group '" + it + "'.");
     Stream<String> incomplete =
         point.topics().stream()
@@ -94,7 +99,7 @@ public record Selection(
   private boolean isNeeded(SavedTopic topic, Point point) {
     if (isOnlyOffsets()) {
       return groups.stream()
-          .flatMap(group -> point.groups().getOrDefault(group, Map.of()).keySet().stream())
+          .flatMap(group -> point.allGroups().getOrDefault(group, Map.of()).keySet().stream())
           .anyMatch(partition -> partition.topic().equals(topic.name()));
     }
     return topics.isEmpty()

@@ -9,7 +9,6 @@ import io.gofka.mirror.copy.SourceSteps;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -22,7 +21,7 @@ import java.util.random.RandomGenerator;
 final class Copier {
   private static final long PACK_BYTES = 8 << 20;
 
-  /** Above it, the topic with the most unpacked bytes gets a pack. */
+  /** Above it, the topics with the most unpacked bytes get a pack. */
   private static final long MAX_UNPACKED_BYTES = 24 << 20;
 
   /** Nothing is fetched while the packs that are being stored have more. */
@@ -61,8 +60,8 @@ final class Copier {
   }
 
   /**
-   * Copies until all partitions have ended, or the time has come. Completes when all batches that
-   * the topics have taken are stored.
+   * Copies until all partitions have ended, or the time has come. Batches that fill no pack stay in
+   * the topics, so that a later pass adds to the same pack.
    */
   Future<Void> copy(List<TopicCopy> wanted, long deadlineMs, Runnable eachTick) {
     topics = wanted;
@@ -73,6 +72,12 @@ final class Copier {
     running = promise;
     tick(promise);
     return promise.future();
+  }
+
+  /** Completes when all batches that the topics have taken are stored. */
+  Future<Void> storeAll(List<TopicCopy> all) {
+    all.forEach(this::store);
+    return copy(all, Long.MIN_VALUE, () -> {});
   }
 
   private void tick(Promise<Void> of) {
@@ -101,19 +106,21 @@ final class Copier {
       return;
     }
     try {
-      if (failure == null
-          && source.nowMs() < untilMs
-          && !topics.stream().allMatch(TopicCopy::hasEnded)) {
+      if (hasWork()) {
         fetch(isTick);
-      } else if (failure == null) {
-        topics.forEach(this::store);
-        maybeFinish();
-      } else {
+      }
+      if (!hasWork()) {
         maybeFinish();
       }
     } catch (RuntimeException bug) {
       failure = bug;
     }
+  }
+
+  private boolean hasWork() {
+    return failure == null
+        && source.nowMs() < untilMs
+        && !topics.stream().allMatch(TopicCopy::hasEnded);
   }
 
   private void maybeFinish() {
@@ -150,11 +157,16 @@ final class Copier {
   }
 
   private void storeFullPacks() {
-    topics.stream()
-        .filter(topic -> topic.hasEnded() || topic.unpackedBytes() >= PACK_BYTES)
-        .forEach(this::store);
-    while (topics.stream().mapToLong(TopicCopy::unpackedBytes).sum() > MAX_UNPACKED_BYTES) {
-      store(Collections.max(topics, Comparator.comparingLong(TopicCopy::unpackedBytes)));
+    topics.stream().filter(topic -> topic.unpackedBytes() >= PACK_BYTES).forEach(this::store);
+    long excessBytes =
+        topics.stream().mapToLong(TopicCopy::unpackedBytes).sum() - MAX_UNPACKED_BYTES;
+    if (excessBytes > 0) {
+      List<TopicCopy> bySize = new ArrayList<>(topics);
+      bySize.sort(Comparator.comparingLong(TopicCopy::unpackedBytes).reversed());
+      for (int i = 0; excessBytes > 0; i++) {
+        excessBytes -= bySize.get(i).unpackedBytes();
+        store(bySize.get(i));
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.MirroredPartition;
 import io.gofka.mirror.copy.PendingStep;
+import io.gofka.mirror.plan.TopicRoles;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -26,11 +27,25 @@ import java.util.function.Consumer;
 /**
  * One partition during a round. It carries out the steps that a mirror's leader carries out in its
  * log. Confined to one thread, without I/O.
+ *
+ * <p>{@link #catchUpTo} begins a pass. A {@link Cut} first fixes the start, and then the end. If
+ * the records between the two can't be copied as they were at the cut, the partition is {@link
+ * #disturbance disturbed}, and goes on as in a pass.
  */
 final class PartitionCopy {
   private static final int MAX_RESTARTS = 3;
+
+  /** So many batches of each answer are decompressed to tell what a compacted topic has. */
+  private static final int SAMPLED_BATCHES = 2;
+
   private static final String MISSED_DELETIONS =
       "The copy took longer than delete.retention.ms or met an election, and may have missed a tombstone or the end of a transaction.";
+
+  private enum Fixed {
+    NOTHING,
+    START,
+    START_AND_END
+  }
 
   private final TopicIdPartition id;
   private final TopicCopy.Cleaning cleaning;
@@ -51,6 +66,18 @@ final class PartitionCopy {
   private long copiedBytes;
   private int restarts;
   private boolean isDone;
+  private boolean hasConnectOffsets;
+  private Fixed fixed = Fixed.NOTHING;
+  private String disturbance = "";
+
+  /** The cluster's start offset, which the copy takes over unless its start is fixed. */
+  private long laterStartOffset;
+
+  /** A pass needs an answer that the cluster has given since this monotonic time. */
+  private long answeredSinceMs = Long.MIN_VALUE;
+
+  /** The fetch that the rules had asked for when the last pass ended; null for none. */
+  private CopyStep unsent;
 
   /** Why the round has given the partition up; empty until then. */
   private String problem = "";
@@ -71,6 +98,8 @@ final class PartitionCopy {
   private void begin(SavedPartition from) {
     earlier = from;
     saved = from;
+    laterStartOffset = 0;
+    unsent = null;
     firstOffset = from.endOffset();
     beganAtMs = clock.timestampMs();
     rules = new MirroredPartition(id.partition(), id.topicId());
@@ -86,16 +115,62 @@ final class PartitionCopy {
     return earlier.startOffset() < earlier.endOffset();
   }
 
-  /** A new leader's high watermark may lag behind an offset that the round has seen. */
-  void mustReach(long offset) {
-    targetOffset = offset;
+  /** Begins a pass, unless the end is fixed. */
+  void catchUpTo(long highWatermark) {
+    if (fixed != Fixed.START_AND_END) {
+      targetOffset = highWatermark;
+      isDone = false;
+      if (highWatermark < saved.endOffset()) {
+        answeredSinceMs = clock.nowMs(); // The rules find out whether records are lost.
+      }
+    }
+  }
+
+  /** Streams deletes what it has processed, and the cut's group offsets may need these records. */
+  void fixStart() {
+    fixed = Fixed.START;
+  }
+
+  void fixEnd(long highWatermark) {
+    catchUpTo(highWatermark);
+    if (highWatermark < saved.endOffset()) {
+      disturb("Its end has moved back.");
+    } else {
+      fixed = Fixed.START_AND_END;
+    }
+  }
+
+  /** Forgets the last cut. The next pass reaches that cut's end, or a later end. */
+  void unfix() {
+    disturbance = "";
+    fixed = Fixed.NOTHING;
+    saved = saved.from(laterStartOffset);
+  }
+
+  private void disturb(String why) {
+    if (fixed != Fixed.NOTHING) {
+      unfix();
+      disturbance = name() + " has changed before it was copied. " + why;
+    }
+  }
+
+  /** Why the copy isn't what the partition had at the cut; empty if it is. */
+  String disturbance() {
+    return disturbance;
   }
 
   /** Carries out local steps, and returns the next step at the source if one is due. */
   Optional<PendingStep> next() {
     while (!hasEnded()) {
-      CopyStep step = rules.next(clock.nowMs()).orElse(null);
-      if (step instanceof CopyStep.Fetch && hasAll()) {
+      boolean hasFixedEnd = fixed == Fixed.START_AND_END;
+      if (hasFixedEnd && saved.endOffset() == targetOffset) {
+        finish();
+        continue;
+      }
+      CopyStep step = unsent == null ? rules.next(clock.nowMs()).orElse(null) : unsent;
+      unsent = null;
+      if (step instanceof CopyStep.Fetch && !hasFixedEnd && hasAll()) {
+        unsent = step;
         finish();
       } else if (step == null || step instanceof CopyStep.AtSource) {
         return Optional.ofNullable(step).map(due -> new PendingStep(id, 0, rules, due, clock));
@@ -113,7 +188,8 @@ final class PartitionCopy {
   private boolean hasAll() {
     CopyLag lag = rules.lag();
     return saved.endOffset() >= targetOffset
-        && (cleaning.isCompacted() ? lag.isCaughtUp() : lag.completeAtMs().isPresent());
+        && lag.completeAtMs().stream().anyMatch(atMs -> atMs >= answeredSinceMs)
+        && (!cleaning.isCompacted() || lag.isCaughtUp());
   }
 
   private void finish() {
@@ -144,8 +220,7 @@ final class PartitionCopy {
     } else if (step instanceof Append && isEarlierPointUnchecked()) {
       beginAgain();
     } else if (step instanceof Append append) {
-      append(piece(append));
-      rules.onDone();
+      take(append);
     } else if (step instanceof MoveStart move) {
       moveStart(move);
       rules.onDone();
@@ -175,8 +250,43 @@ final class PartitionCopy {
         Unpooled.wrappedBuffer(ByteBufUtil.getBytes(append.records())));
   }
 
+  private void take(Append append) {
+    Piece piece = piece(append);
+    if (fixed == Fixed.START_AND_END && !hasEachOffset(piece)) {
+      // The key's next value may lie beyond the fixed end.
+      disturb("Compaction has removed records.");
+    }
+    if (fixed == Fixed.START_AND_END && piece.endOffset() > targetOffset) {
+      append(piece.before(targetOffset));
+      rules.onFailed(append, "", clock.nowMs()); // A later pass asks where the copy ends.
+    } else {
+      append(piece);
+      rules.onDone();
+    }
+  }
+
+  /** Up to the fixed end. */
+  private boolean hasEachOffset(Piece piece) {
+    long expectedOffset = piece.fromOffset();
+    for (RecordBatch batch : piece.batches()) {
+      if (expectedOffset < targetOffset
+          && batch.recordsCount() < batch.nextOffset() - expectedOffset) {
+        return false;
+      }
+      expectedOffset = batch.nextOffset();
+    }
+    return true;
+  }
+
   private void append(Piece piece) {
     List<RecordBatch> batches = piece.batches();
+    if (cleaning.isCompacted() && !hasConnectOffsets) {
+      hasConnectOffsets =
+          batches.stream()
+              .filter(batch -> !batch.isControl() && batch.recordsCount() > 0)
+              .limit(SAMPLED_BATCHES)
+              .anyMatch(TopicRoles::hasConnectOffset);
+    }
     saved = saved.endingWith(BatchHeader.of(batches.get(batches.size() - 1)));
     passes.onCopied(batches);
     unpacked.add(piece);
@@ -185,16 +295,18 @@ final class PartitionCopy {
   }
 
   private void moveStart(MoveStart move) {
-    if (rules.losesRecords(move)) {
+    if (rules.losesRecords(move) && !TopicRoles.isEmptiedByItsApplication(id.topic())) {
       onWarning.accept(
           "The cluster deleted the offsets %s to %s of %s before they were copied."
               .formatted(move.logEndOffset(), move.logStartOffset() - 1, id.topicPartition()));
     }
+    laterStartOffset = move.logStartOffset();
     if (move.logStartOffset() > move.logEndOffset()) {
+      disturb("The cluster has deleted records.");
       var unused = takeUnpacked();
       saved = SavedPartition.empty(move.logStartOffset(), saved.completeAtMs());
       firstOffset = move.logStartOffset();
-    } else {
+    } else if (fixed == Fixed.NOTHING) {
       saved = saved.from(move.logStartOffset());
     }
   }
@@ -209,6 +321,7 @@ final class PartitionCopy {
   }
 
   private void beginAgain() {
+    disturb("It had to be copied again.");
     passes.onNextPass();
     var unused = takeUnpacked();
     begin(SavedPartition.empty(0, clock.timestampMs()));
@@ -246,6 +359,14 @@ final class PartitionCopy {
 
   boolean hasEnded() {
     return isDone || !problem.isEmpty();
+  }
+
+  boolean hasFailed() {
+    return !problem.isEmpty();
+  }
+
+  boolean hasConnectOffsets() {
+    return hasConnectOffsets;
   }
 
   /** Empty if the partition is complete. */

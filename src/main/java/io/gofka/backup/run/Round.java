@@ -3,55 +3,45 @@ package io.gofka.backup.run;
 import io.gofka.backup.BackupException;
 import io.gofka.backup.BackupException.Kind;
 import io.gofka.backup.Progress;
+import io.gofka.backup.format.Guarantee;
+import io.gofka.backup.format.LeftOut;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
-import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
-import io.gofka.backup.format.SavedTopic.Chain;
-import io.gofka.backup.run.TopicCopy.Cleaning;
 import io.gofka.backup.store.ArchivedPacks;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.backup.store.Cleanup;
-import io.gofka.common.TopicPartition;
-import io.gofka.common.Uuids;
 import io.gofka.metadata.image.MirrorImage;
-import io.gofka.metadata.image.TopicImage;
-import io.gofka.mirror.plan.GroupView;
-import io.gofka.mirror.plan.Listing;
-import io.gofka.mirror.plan.MirroredSettings;
-import io.gofka.mirror.plan.PlannedPromotion.End;
-import io.gofka.mirror.plan.SourceReader;
-import io.gofka.mirror.plan.SourceView;
+import io.gofka.mirror.plan.MirrorSelection;
+import io.gofka.tools.admin.TopicListing;
 import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One round of a backup, which continues the newest point. It runs on the command's thread.
  *
- * <p>The order keeps the point consistent. Group offsets are read first, so the records that a
- * group has read or written by then are copied. Then the round waits for the ends of open
- * transactions. {@code _schemas} is copied last, so it has the schemas of all copied records.
+ * <p>It copies the bulk in passes, until the rest is small. Then a {@link Cut} fixes all ends, and
+ * the round copies the rest up to exactly these ends. If something disturbs that, it tries again.
  */
 public final class Round {
   /** A longer round writes incomplete points, from which it continues after a kill. */
   private static final long SAVE_EVERY_MS = 120_000;
 
-  private static final long MAX_TRANSACTION_WAIT_MS = 30_000;
-  private static final long TRANSACTION_POLL_MS = 200;
+  /** After a pass of this duration, the rest is small. */
+  private static final long SHORT_PASS_MS = 1_000;
+
+  private static final int MAX_CUTS = 5;
+  private static final long FIRST_CUT_PAUSE_MS = 100;
   private static final long MAX_CLOCK_STEP_BACK_MS = 60_000;
   private static final int MAX_WARNINGS = 100;
   private static final long DEFAULT_KEEP_MS = 7 * 86_400_000L;
@@ -64,8 +54,10 @@ public final class Round {
    * @param keepMs for how long points are kept; empty for the newest point's time. A compacted
    *     topic is copied again after this time, so that its old values expire.
    * @param isFull whether all records are copied again
+   * @param holdsCommits whether the commits of transactions may wait for the cut
    */
-  public record Options(MirrorImage selection, OptionalLong keepMs, boolean isFull) {}
+  public record Options(
+      MirrorImage selection, OptionalLong keepMs, boolean isFull, boolean holdsCommits) {}
 
   /**
    * @param copiedBytes of the batches that this round has copied
@@ -78,13 +70,16 @@ public final class Round {
   private final RandomGenerator random;
   private final Progress progress;
   private final long beganMs;
-  private final List<TopicCopy> copies = new ArrayList<>();
-  private final List<SavedTopic> incomplete = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
-  private Listing<Map<String, GroupView>> groups;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private TopicCopies topics;
+  private Copier copier;
+  private GroupOffsets groups;
   private String clusterFile;
   private long keepMs;
   private boolean checksPacks;
+
+  /** The newest point that the round has read or written. */
+  private Optional<Result> previous = Optional.empty();
 
   /** Wall clock: when the point that the round continues was known to be the newest. */
   private long continuedAtMs;
@@ -116,19 +111,16 @@ public final class Round {
    */
   public Result run() {
     readCluster(earlierTopics());
-    awaitTransactions();
-    Copier copier =
+    copier =
         source.await(
             () ->
                 Future.succeededFuture(
                     new Copier(source, backup.storage(), options.selection(), random)));
     try {
-      copy(copier, copies.stream().filter(it -> !it.name().equals(TopicImage.SCHEMAS)).toList());
-      copy(copier, copies.stream().filter(it -> it.name().equals(TopicImage.SCHEMAS)).toList());
+      return save(copyOneMoment());
     } finally {
       var unused = source.await(() -> copier.close().otherwiseEmpty());
     }
-    return save();
   }
 
   private Map<String, SavedTopic> earlierTopics() {
@@ -136,6 +128,7 @@ public final class Round {
       try {
         Point newest = backup.read(name);
         requireCluster(newest.clusterId());
+        previous = Optional.of(new Result(name, newest, 0));
         keepMs = options.keepMs().orElse(newest.keepMs());
         checksPacks =
             newest.beganMs() / CHECK_PACKS_EVERY_MS != beganMs / CHECK_PACKS_EVERY_MS
@@ -172,122 +165,29 @@ public final class Round {
     }
   }
 
-  /**
-   * Groups name their topics without ids. So a topic is copied only if it had its id, and was not
-   * being restored, before the groups were read.
-   */
-  private void readCluster(Map<String, SavedTopic> earlier) {
-    Map<String, UUID> idsBefore = source.topicIds();
-    Set<String> restoring = restoringTopics();
-    Listing<SourceView> answer =
-        source.read(
-            earlier.values().stream()
-                .map(it -> new SourceReader.Copied(it.name(), it.id(), it.partitions().size()))
-                .toList());
-    SourceView view =
-        answer
-            .value()
-            .orElseThrow(
-                () ->
-                    new BackupException(
-                        Kind.UNFINISHED, "The cluster can't be read: " + answer.failure()));
-    if (!view.clusterId().equals(options.selection().sourceClusterId())) {
-      throw new BackupException(
-          Kind.BACKUP_FOREIGN,
-          "The address now leads to another cluster: " + view.clusterId() + ".");
-    }
-    groups = view.groups();
-    new TreeMap<>(view.topics())
-        .forEach(
-            (name, topic) -> {
-              Optional<SavedTopic> saved = Optional.ofNullable(earlier.get(name));
-              if (restoring.contains(name)) {
-                addIncomplete(name, saved, "Its restore is unfinished; see `gofka mirror`.");
-              } else if (topic.value().stream()
-                  .allMatch(it -> it.id().equals(idsBefore.get(name)))) {
-                add(name, topic, saved);
-              } else if (idsBefore.containsKey(name) || saved.isPresent()) {
-                addIncomplete(name, saved, "It has changed during the round.");
-              } else {
-                warn("Topic '" + name + "' was created during the round. The next round saves it.");
-              }
-            });
-    if (!view.leftOut().isEmpty()) {
-      warn(
-          "Without --topics, these topics are left out: "
-              + String.join(", ", view.leftOut())
-              + ".");
-    }
+  /** The offsets from before the bulk are for the points that a long round writes meanwhile. */
+  private void readCluster(Map<String, SavedTopic> earlierTopics) {
+    var earlier =
+        new TopicCopies.Earlier(
+            earlierTopics,
+            previous.map(it -> it.point.positionTopics()).orElseGet(TreeSet::new),
+            keepMs,
+            topic -> !checksPacks || hasItsPacks(topic));
+    topics = new TopicCopies(source, options.selection(), earlier, random, this::warn);
+    TopicListing listed = source.topics();
+    var sharing = source.shareGroups();
+    groups =
+        new GroupOffsets(topics.read(listed), sharing, GroupOffsets.topicIdsIn(List.of(listed)));
     SavedAccess access = source.clusterFile();
     clusterFile = access.clusterFile();
     access.warnings().forEach(this::warn);
-  }
-
-  private Set<String> restoringTopics() {
-    Listing<Set<String>> restoring = source.restoringTopics();
-    if (restoring.value().isEmpty()) {
-      warn("A half-restored topic would pass for complete: " + restoring.failure());
-    }
-    return restoring.value().orElse(Set.of());
-  }
-
-  private Chain newChain() {
-    return new Chain(random.nextLong(), beganMs, 0, 0);
-  }
-
-  /** The point keeps the topic's earlier records. */
-  private void addIncomplete(String name, Optional<SavedTopic> earlier, String problem) {
-    var settings = new SourceView.Settings(Map.of(), Set.of());
-    var none = new SavedTopic(name, Uuids.ZERO, 0, "", settings, newChain(), List.of());
-    incomplete.add(earlier.orElse(none).with(problem));
-  }
-
-  private void add(String name, Listing<SourceView.Topic> listed, Optional<SavedTopic> earlier) {
-    String failure =
-        listed.value().map(topic -> topic.settings().failure()).orElse(listed.failure());
-    if (!failure.isEmpty()) {
-      addIncomplete(name, earlier, "It can't be read: " + failure + ".");
-      return;
-    }
-    Chain newChain = newChain();
-    SourceView.Topic topic = listed.value().orElseThrow();
-    SourceView.Settings settings = restorable(topic.settings().value().orElseThrow());
-    Cleaning cleaning = Cleaning.of(settings);
-    Optional<SavedTopic> continued =
-        earlier
-            .filter(it -> topic.recreation(it.id(), it.partitions().size()).isEmpty())
-            .filter(it -> !cleaning.isCompacted() || isYoung(it.chain()))
-            .filter(it -> !checksPacks || hasItsPacks(it));
-    List<SavedPartition> partitions =
-        new ArrayList<>(continued.map(SavedTopic::partitions).orElse(List.of()));
-    while (partitions.size() < topic.partitions()) {
-      partitions.add(SavedPartition.empty(0, beganMs));
-    }
-    copies.add(
-        new TopicCopy(
-            new SavedTopic(
-                name,
-                topic.id(),
-                topic.replicas(),
-                "",
-                settings,
-                continued.map(SavedTopic::chain).orElse(newChain),
-                partitions),
-            continued.map(it -> cleaning.or(Cleaning.of(it.settings()))).orElse(cleaning),
-            source,
-            this::warn));
-  }
-
-  /** A chain that is dated in the future may have any age. */
-  private boolean isYoung(Chain chain) {
-    return chain.beganMs() <= beganMs && beganMs - chain.beganMs() < keepMs;
   }
 
   /** Otherwise every later point would pass for complete, and none could be restored. */
   private boolean hasItsPacks(SavedTopic topic) {
     try {
       var packs = new ChainReader(backup.storage(), Runnable::run).find(topic);
-      if (!ArchivedPacks.areNamedIn(warnings)) {
+      if (!ArchivedPacks.areNamedIn(List.copyOf(warnings))) {
         ArchivedPacks.warning(backup.storage(), topic, packs).ifPresent(this::warn);
       }
       return true;
@@ -300,61 +200,66 @@ public final class Round {
     }
   }
 
-  private static SourceView.Settings restorable(SourceView.Settings all) {
-    Map<String, String> values = new HashMap<>(all.effective());
-    values
-        .keySet()
-        .removeIf(name -> !all.overridden().contains(name) && !MirroredSettings.takesDefault(name));
-    return new SourceView.Settings(Map.copyOf(values), all.overridden());
-  }
-
-  /** A group's offsets in a transaction may be visible before the markers of its records. */
-  private void awaitTransactions() {
-    List<PartitionCopy> all = partitions().toList();
-    List<TopicPartition> names = all.stream().map(PartitionCopy::name).toList();
-    long deadlineMs = source.nowMs() + MAX_TRANSACTION_WAIT_MS;
-    Map<TopicPartition, End> first = ends(names);
-    Map<TopicPartition, End> open = new TreeMap<>(first);
-    while (true) {
-      open.entrySet()
-          .removeIf(
-              it -> it.getValue().lastStableOffset() >= first.get(it.getKey()).highWatermark());
-      if (open.isEmpty() || source.nowMs() >= deadlineMs) {
-        break;
+  private Guarantee copyOneMoment() {
+    var holds = new Holds(source, random, options.holdsCommits());
+    for (int cuts = 0; ; ) {
+      copyBulk();
+      var cut = new Cut(source, topics, this::pass, this::warn);
+      if (cut.take(holds)) {
+        groups = cut.groups().orElse(groups);
+        if (cut.obstacle().isEmpty()) {
+          copy();
+        }
+        String obstacle = cut.obstacle();
+        boolean isLast = ++cuts == MAX_CUTS || cut.isObstacleLasting();
+        if (obstacle.isEmpty() && (isLast || groups.failure().isEmpty())) {
+          return holds.guarantee();
+        }
+        if (isLast) {
+          topics.update();
+          copy();
+          return Guarantee.none(obstacle);
+        }
       }
-      var unused = source.await(() -> source.pause(TRANSACTION_POLL_MS));
-      open.putAll(source.ends(List.copyOf(open.keySet())).value().orElse(Map.of()));
+      long pauseMs = Math.max(FIRST_CUT_PAUSE_MS << cuts, holds.nextTryMs() - source.nowMs());
+      var unused = source.await(() -> source.pause(pauseMs));
+      topics.partitions().forEach(PartitionCopy::unfix);
     }
-    open.forEach(
-        (name, end) ->
-            warn(
-                "A transaction in %s, from offset %s, was still open after 30 s. A restore may abort it."
-                    .formatted(name, end.lastStableOffset())));
-    // The markers lie before these high watermarks.
-    Map<TopicPartition, End> last = first.isEmpty() ? first : ends(names);
-    all.stream()
-        .filter(it -> last.containsKey(it.name()))
-        .forEach(it -> it.mustReach(last.get(it.name()).highWatermark()));
   }
 
-  /** None after a failure: one offline partition must not keep the others from being copied. */
-  private Map<TopicPartition, End> ends(List<TopicPartition> names) {
-    Listing<Map<TopicPartition, End>> ends =
-        names.isEmpty() ? Listing.of(Map.of()) : source.ends(names);
-    if (ends.value().isEmpty()) {
-      warn(
-          "The latest transactions may be partial, because the partitions' ends can't be read: "
-              + ends.failure());
+  /** Passes that don't get shorter would never end. */
+  private void copyBulk() {
+    long lastMs = Long.MAX_VALUE;
+    while (true) {
+      long startMs = source.nowMs();
+      topics.update();
+      pass();
+      long tookMs = source.nowMs() - startMs;
+      if (tookMs <= SHORT_PASS_MS || tookMs > lastMs / 2) {
+        return;
+      }
+      lastMs = tookMs;
     }
-    return ends.value().orElse(Map.of());
   }
 
-  private void copy(Copier copier, List<TopicCopy> topics) {
-    while (!topics.stream().allMatch(TopicCopy::hasEnded)) {
-      var unused =
-          source.await(() -> copier.copy(topics, source.nowMs() + SAVE_EVERY_MS, this::report));
-      if (!topics.stream().allMatch(TopicCopy::hasEnded)) {
-        save();
+  /** Goes on without the ends: one offline partition must not keep the others from being copied. */
+  private void pass() {
+    List<PartitionCopy> all =
+        topics.working().stream().flatMap(topic -> topic.partitions().stream()).toList();
+    source
+        .highWatermarks(all.stream().map(PartitionCopy::name).toList())
+        .value()
+        .ifPresent(ends -> all.forEach(it -> it.catchUpTo(ends.get(it.name()))));
+    copy();
+  }
+
+  private void copy() {
+    List<TopicCopy> all = topics.all();
+    while (!all.stream().allMatch(TopicCopy::hasEnded)) {
+      long deadlineMs = continuedAtMonotonicMs + SAVE_EVERY_MS;
+      var unused = source.await(() -> copier.copy(all, deadlineMs, this::report));
+      if (!all.stream().allMatch(TopicCopy::hasEnded)) {
+        save(Guarantee.none("The point was written in the middle of a long round."));
       }
     }
   }
@@ -365,25 +270,28 @@ public final class Round {
         sum(PartitionCopy::copiedBytes), copied, copied + sum(PartitionCopy::missingOffsets));
   }
 
-  private Result save() {
+  private Result save(Guarantee guarantee) {
+    var unused = source.await(() -> copier.storeAll(topics.all()));
     var present = new Backup(backup.storage()); // Another run may have written points.
+    LeftOut leftOut = leftOut(present);
     long timestampMs = source.timestampMs();
     long nowMs = source.nowMs();
     requireSteadyClock(timestampMs - continuedAtMs, nowMs - continuedAtMonotonicMs);
-    List<SavedTopic> topics =
-        Stream.concat(copies.stream().map(TopicCopy::saved), incomplete.stream())
-            .sorted(Comparator.comparing(SavedTopic::name))
-            .toList();
+    List<SavedTopic> saved = topics.saved();
     var point =
         new Point(
             options.selection().sourceClusterId(),
             beganMs,
             keepMs,
-            topics,
-            groupsProblem(),
-            offsets(topics),
+            saved,
+            groups.problem(),
+            groups.committedIn(saved),
             clusterFile,
-            List.copyOf(warnings));
+            List.copyOf(warnings),
+            groups.startOffsetsIn(saved),
+            guarantee.except(topics.exceptions()),
+            topics.positionTopics(),
+            leftOut);
     boolean isComplete = point.problems().isEmpty();
     PointName name =
         present.names().isEmpty()
@@ -392,7 +300,22 @@ public final class Round {
     present.write(name, point);
     continuedAtMs = timestampMs;
     continuedAtMonotonicMs = nowMs;
-    return new Result(name, point, sum(PartitionCopy::copiedBytes));
+    previous = Optional.of(new Result(name, point, sum(PartitionCopy::copiedBytes)));
+    return previous.get();
+  }
+
+  private LeftOut leftOut(Backup present) {
+    if (!present.names().isEmpty()) {
+      PointName newest = present.names().last();
+      if (!backup.names().contains(newest)
+          && previous.stream().noneMatch(it -> it.name.equals(newest))) {
+        previous = Optional.of(new Result(newest, present.read(newest), 0));
+      }
+    }
+    var selection = new MirrorSelection(options.selection());
+    return previous
+        .map(it -> Omissions.after(it.name, it.point, selection, present.names()))
+        .orElse(LeftOut.NOTHING);
   }
 
   /** Only the wall clock counts the time for which the machine was suspended. */
@@ -408,52 +331,13 @@ public final class Round {
     }
   }
 
-  private String groupsProblem() {
-    return new TreeMap<>(groups.value().orElse(Map.of()))
-        .entrySet().stream()
-            .filter(group -> !group.getValue().failure().isEmpty())
-            .map(
-                group ->
-                    "group '" + group.getKey() + "' can't be read: " + group.getValue().failure())
-            .findFirst()
-            .orElse(groups.failure());
-  }
-
-  /** Capped at the partitions' ends: a group beyond the end would skip new records. */
-  private Map<String, Map<TopicPartition, GroupView.Offset>> offsets(List<SavedTopic> topics) {
-    Map<String, List<SavedPartition>> byTopic =
-        topics.stream().collect(Collectors.toMap(SavedTopic::name, SavedTopic::partitions));
-    Map<String, Map<TopicPartition, GroupView.Offset>> saved = new TreeMap<>();
-    for (var group : groups.value().orElse(Map.of()).entrySet()) {
-      group
-          .getValue()
-          .offsets()
-          .forEach(
-              (at, offset) -> {
-                List<SavedPartition> partitions = byTopic.getOrDefault(at.topic(), List.of());
-                if (at.partition() < partitions.size()) {
-                  long capped =
-                      Math.min(offset.offset(), partitions.get(at.partition()).endOffset());
-                  saved
-                      .computeIfAbsent(group.getKey(), name -> new TreeMap<>())
-                      .put(at, new GroupView.Offset(capped, offset.metadata()));
-                }
-              });
-    }
-    return saved;
-  }
-
   private void warn(String sentences) {
     if (warnings.size() <= MAX_WARNINGS) {
       warnings.add(warnings.size() < MAX_WARNINGS ? sentences : "Further warnings are left out.");
     }
   }
 
-  private Stream<PartitionCopy> partitions() {
-    return copies.stream().flatMap(topic -> topic.partitions().stream());
-  }
-
   private long sum(ToLongFunction<PartitionCopy> figure) {
-    return partitions().mapToLong(figure).sum();
+    return topics.partitions().mapToLong(figure).sum();
   }
 }

@@ -8,9 +8,11 @@ import io.gofka.backup.format.SavedTopic.Chain;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.mirror.plan.SourceView;
+import io.gofka.mirror.plan.TopicRoles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** One topic during a round: its partitions, and the end of its chain. Without I/O. */
@@ -35,6 +37,9 @@ final class TopicCopy {
 
   private final SavedTopic topic;
   private final List<PartitionCopy> partitions = new ArrayList<>();
+  private final Cleaning cleaning;
+  private final Clock clock;
+  private final Consumer<String> onWarning;
   private Chain chain;
 
   /**
@@ -43,10 +48,36 @@ final class TopicCopy {
   TopicCopy(SavedTopic topic, Cleaning cleaning, Clock clock, Consumer<String> onWarning) {
     this.topic = topic;
     this.chain = topic.chain();
-    for (SavedPartition earlier : topic.partitions()) {
-      var id = new TopicIdPartition(topic.id(), topic.name(), partitions.size());
-      partitions.add(new PartitionCopy(id, earlier, cleaning, clock, onWarning));
+    this.cleaning = cleaning;
+    this.clock = clock;
+    this.onWarning = onWarning;
+    topic.partitions().forEach(this::add);
+  }
+
+  private void add(SavedPartition earlier) {
+    var id = new TopicIdPartition(topic.id(), topic.name(), partitions.size());
+    partitions.add(new PartitionCopy(id, earlier, cleaning, clock, onWarning));
+  }
+
+  void growTo(int count) {
+    while (partitions.size() < count) {
+      add(SavedPartition.empty(0, clock.timestampMs()));
     }
+  }
+
+  UUID id() {
+    return topic.id();
+  }
+
+  /** By its name, or by the records that this round has copied. */
+  boolean holdsPositions() {
+    return cleaning.isCompacted()
+        && (TopicRoles.isNamedForPositions(name())
+            || partitions.stream().anyMatch(PartitionCopy::hasConnectOffsets));
+  }
+
+  boolean hasFailed() {
+    return partitions.stream().anyMatch(PartitionCopy::hasFailed);
   }
 
   String name() {

@@ -2,6 +2,7 @@ package io.gofka.cli.backup;
 
 import io.gofka.backup.BackupException;
 import io.gofka.backup.BackupException.Kind;
+import io.gofka.backup.format.Guarantee;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.format.SavedTopic;
@@ -104,17 +105,29 @@ final class ListBackup implements Callable<Integer> {
     } else if (output.json()) {
       output.print(
           "",
-          BackupTimes.json(name)
+          json(name, point.guarantee())
               .put("clusterId", point.clusterId())
               .put("topics", point.topics().stream().map(ListBackup::json).toList())
               .put("groups", List.copyOf(point.groups().keySet()))
               .put("offsets", offsets(point.groups()))
+              .put("startOffsets", offsets(point.shareGroups()))
               .put("problems", point.problems())
               .put("warnings", point.warnings()));
     } else {
       print(name, point, output.out());
     }
     return 0;
+  }
+
+  static JsonObject json(PointName name, Guarantee guarantee) {
+    return BackupTimes.json(name)
+        .put("guarantee", guarantee.level().text())
+        .put("guaranteeCause", guarantee.cause());
+  }
+
+  static String text(Guarantee guarantee) {
+    return Printable.of(
+        "Guarantee: %s. %s".formatted(guarantee.level().text(), guarantee.cause()).strip());
   }
 
   static List<JsonObject> offsets(Map<String, Map<TopicPartition, GroupView.Offset>> groups) {
@@ -175,7 +188,11 @@ final class ListBackup implements Callable<Integer> {
     out.println(
         "Groups: "
             + Printable.of(
-                point.groups().isEmpty() ? "none" : String.join(", ", point.groups().keySet())));
+                point.allGroups().isEmpty()
+                    ? "none"
+                    : String.join(", ", point.allGroups().keySet())));
+    out.println(text(point.guarantee()));
+    point.guarantee().exceptions().forEach(exception -> out.println(Printable.of(exception)));
     point.problems().forEach(problem -> out.println(Printable.of(problem)));
     point.warnings().forEach(warning -> out.println("Warning: " + Printable.of(warning)));
   }

@@ -6,6 +6,7 @@ import io.gofka.backup.restore.ClientTarget;
 import io.gofka.backup.restore.Restore;
 import io.gofka.backup.restore.RestorePlan;
 import io.gofka.backup.restore.RestorePlanner;
+import io.gofka.backup.restore.RestoreTarget;
 import io.gofka.backup.restore.Selection;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
@@ -18,10 +19,12 @@ import io.gofka.cli.text.TextTable;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
+import io.gofka.mirror.plan.GroupView;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Option;
     name = "restore",
     description = {
       "Create the topics of a backup with the same offsets, and set the groups' offsets, after asking.",
-      "It never writes to an existing topic. If it is interrupted, run it again."
+      "It never writes to an existing topic. If it is interrupted, run it again. Exit code 1 if a topic or a group can't be restored."
     },
     abbreviateSynopsis = true)
 final class RestoreBackup implements Callable<Integer> {
@@ -102,35 +105,44 @@ final class RestoreBackup implements Callable<Integer> {
       connection.print(PlanOptions.UNCHANGED, json(plan).put("restored", false));
       return 0;
     }
-    List<String> omitted;
+    Restore.Outcome outcome;
     try {
-      omitted =
+      outcome =
           new Restore(plan, chains, target, new ProgressLines(connection, "Restored")).carryOut();
     } catch (RuntimeException failure) {
       return connection.fail(unfinished(plan, failure, target.hasBegun()));
     }
+    List<String> omitted = outcome.omittedSettings();
     if (!omitted.isEmpty()) {
       connection.noteProblem();
     }
-    String done =
-        "Restored %s and the offsets of %s."
-            .formatted(
-                Counts.of(plan.topics().size(), "topic"), Counts.of(plan.groups().size(), "group"));
+    var done =
+        new StringBuilder(
+            "Restored %s and the offsets of %s."
+                .formatted(
+                    Counts.of(outcome.topics(), "topic"), Counts.of(outcome.groups(), "group")));
+    if (!omitted.isEmpty()) {
+      done.append(" This cluster doesn't take these settings: ")
+          .append(Printable.of(String.join(", ", omitted)));
+    }
+    outcome.skipped().forEach(it -> done.append("\nNot restored: ").append(Printable.of(it)));
     connection.print(
-        omitted.isEmpty()
-            ? done
-            : done
-                + " This cluster doesn't take these settings: "
-                + Printable.of(String.join(", ", omitted)),
-        json(plan).put("restored", true).put("omittedSettings", omitted));
-    return 0;
+        done.toString(),
+        json(plan)
+            .put("restored", true)
+            .put("omittedSettings", omitted)
+            .put("skipped", outcome.skipped()));
+    return outcome.skipped().isEmpty() ? 0 : 1;
   }
 
   private CommandError unfinished(RestorePlan plan, RuntimeException failure, boolean hasBegun) {
     CommandError error =
         failure instanceof BackupException own
             ? new CommandError(own.kind().name(), Printable.of(own.getMessage()))
-            : connection.error(failure);
+            : failure instanceof RestoreTarget.Refusal
+                ? new CommandError(
+                    BackupException.Kind.REFUSED.name(), Printable.of(failure.getMessage()))
+                : connection.error(failure);
     if (!hasBegun && !plan.isContinued()) {
       return error;
     }
@@ -173,24 +185,30 @@ final class RestoreBackup implements Callable<Integer> {
       out.println();
       table.print(out);
     }
-    if (!plan.groups().isEmpty()) {
-      var table =
-          new TextTable("SET OFFSETS OF GROUP", "PARTITIONS", "TOPICS").numbers("PARTITIONS");
-      plan.groups()
-          .forEach(
-              (group, offsets) ->
-                  table.add(
-                      Printable.of(group),
-                      Counts.text(offsets.size()),
-                      offsets.keySet().stream()
-                          .map(TopicPartition::topic)
-                          .distinct()
-                          .collect(Collectors.joining(", "))));
-      out.println();
-      table.print(out);
-    }
+    print("SET OFFSETS OF GROUP", plan.groups(), out);
+    print("SET OFFSETS OF SHARE GROUP", plan.shareGroups(), out);
     out.println();
+    plan.skipped().forEach(it -> out.println("Can't be restored: " + Printable.of(it)));
     plan.notes().forEach(note -> out.println(Printable.of(connection.withClusterOptions(note))));
+  }
+
+  private static void print(
+      String heading, Map<String, Map<TopicPartition, GroupView.Offset>> groups, PrintWriter out) {
+    if (groups.isEmpty()) {
+      return;
+    }
+    var table = new TextTable(heading, "PARTITIONS", "TOPICS").numbers("PARTITIONS");
+    groups.forEach(
+        (group, offsets) ->
+            table.add(
+                Printable.of(group),
+                Counts.text(offsets.size()),
+                offsets.keySet().stream()
+                    .map(TopicPartition::topic)
+                    .distinct()
+                    .collect(Collectors.joining(", "))));
+    out.println();
+    table.print(out);
   }
 
   private JsonObject json(RestorePlan plan) {
@@ -209,11 +227,13 @@ final class RestoreBackup implements Callable<Integer> {
                         it.saved().offsetCount(),
                         "bytes",
                         it.sizeBytes()));
-    return BackupTimes.json(plan.point())
+    return ListBackup.json(plan.point(), plan.guarantee())
         .put("clusterId", plan.backupClusterId())
         .put("continued", plan.isContinued())
         .put("topics", topics.toList())
         .put("offsets", ListBackup.offsets(plan.groups()))
+        .put("startOffsets", ListBackup.offsets(plan.shareGroups()))
+        .put("skipped", plan.skipped())
         .put("notes", plan.notes().stream().map(connection::withClusterOptions).toList());
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.cli.backup;
 
 import io.gofka.backup.BackupException;
+import io.gofka.backup.format.Guarantee;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.run.ClientSource;
 import io.gofka.backup.run.Round;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
     name = "run",
     description = {
       "Copy the new records, the settings and the group offsets, and write a point.",
-      "It only reads the cluster, which may be Apache Kafka. Exit code 1 if the point is incomplete, or the bucket has archived its packs."
+      "It changes nothing in the cluster, which may be Apache Kafka. Exit code 1 if the point is incomplete, or the bucket has archived its packs."
     },
     abbreviateSynopsis = true)
 final class RunBackup implements Callable<Integer> {
@@ -81,6 +82,12 @@ final class RunBackup implements Callable<Integer> {
       names = "--full",
       description = "Copy all records again in the first round, as after damage.")
   private boolean full;
+
+  @Option(
+      names = "--no-hold",
+      description =
+          "Don't let the commits of transactions wait for a moment. Exactly-once programs may then repeat records after a restore.")
+  private boolean withoutHold;
 
   @Option(
       names = "--throttle",
@@ -194,7 +201,7 @@ final class RunBackup implements Callable<Integer> {
         new Round(
                 backup,
                 new ClientSource(client, selection),
-                new Round.Options(selection, keepMs, full),
+                new Round.Options(selection, keepMs, full, !withoutHold),
                 new SecureRandom(),
                 new ProgressLines(connection, "Copied"))
             .run();
@@ -216,7 +223,7 @@ final class RunBackup implements Callable<Integer> {
     } catch (BackupException failure) {
       warnings.add("Old points can't be deleted. " + failure.getMessage());
     }
-    if (!warnings.isEmpty()) {
+    if (!warnings.isEmpty() || result.point().guarantee().level() == Guarantee.Level.NONE) {
       connection.noteProblem();
     }
     print(result, deleted, warnings);
@@ -228,10 +235,11 @@ final class RunBackup implements Callable<Integer> {
     PrintWriter out = connection.out();
     if (connection.json()) {
       JsonObject json =
-          BackupTimes.json(result.name())
+          ListBackup.json(result.name(), point.guarantee())
               .put("archived", ArchivedPacks.areNamedIn(warnings))
               .put("topics", point.topics().size())
               .put("groups", point.groups().size())
+              .put("shareGroups", point.shareGroups().size())
               .put("copiedBytes", result.copiedBytes())
               .put("expiredPoints", deleted.points())
               .put("deletedBytes", deleted.bytes())
@@ -245,7 +253,7 @@ final class RunBackup implements Callable<Integer> {
                   BackupTimes.time(result.name()),
                   result.name().isComplete() ? "complete" : "INCOMPLETE",
                   Counts.of(point.topics().size(), "topic"),
-                  Counts.of(point.groups().size(), "group"),
+                  Counts.of(point.allGroups().size(), "group"),
                   Bytes.text(result.copiedBytes()),
                   deleted.points() == 0
                       ? ""
@@ -253,6 +261,9 @@ final class RunBackup implements Callable<Integer> {
                           .formatted(
                               Counts.of(deleted.points(), "old point"),
                               Bytes.text(deleted.bytes()))));
+      if (point.guarantee().level() != Guarantee.Level.EXACTLY_ONCE) {
+        out.println(ListBackup.text(point.guarantee()));
+      }
       point.problems().forEach(problem -> out.println(Printable.of(problem)));
       warnings.forEach(warning -> out.println("Warning: " + Printable.of(warning)));
     }

@@ -56,6 +56,11 @@ public final class AdminCalls {
     return cluster;
   }
 
+  /** The connections of all administrative requests, which stay open. */
+  public NodeConnections connections() {
+    return connections;
+  }
+
   /** How long a node may take for what it does itself. */
   int timeoutMs() {
     return cluster.settings().requestTimeoutMs();

@@ -113,11 +113,7 @@ public final class BatchThinning {
    * @throws ApiException INVALID_RECORD when the batch can't be read completely
    */
   public void cutBefore(RecordBatch batch, long offset, ByteBuf out) {
-    if (!select(batch, record -> record.offset() >= offset)) {
-      throw new ApiException(
-          ErrorCode.INVALID_RECORD,
-          "The records of the batch at offset " + batch.baseOffset() + " can't be read.");
-    }
+    selectOrFail(batch, record -> record.offset() >= offset);
     int start = out.writerIndex();
     if (keptCount == 0) {
       writeEmpty(batch, out);
@@ -135,6 +131,27 @@ public final class BatchThinning {
     out.setInt(start + RecordBatch.LAST_OFFSET_DELTA_AT, (int) (batch.lastOffset() - offset));
     out.setInt(start + RecordBatch.BASE_SEQUENCE_AT, batch.sequenceAt(offset));
     new RecordBatch(out, start).updateCrc();
+  }
+
+  /**
+   * Appends the beginning of a batch to {@code out}, as a batch that ends before {@code offset}.
+   *
+   * @throws ApiException INVALID_RECORD when the batch can't be read completely
+   */
+  public void cutFrom(RecordBatch batch, long offset, ByteBuf out) {
+    selectOrFail(batch, record -> record.offset() < offset);
+    int start = out.writerIndex();
+    write(batch, OptionalLong.empty(), out);
+    out.setInt(start + RecordBatch.LAST_OFFSET_DELTA_AT, (int) (offset - 1 - batch.baseOffset()));
+    new RecordBatch(out, start).updateCrc();
+  }
+
+  private void selectOrFail(RecordBatch batch, Predicate<RawRecords> keeps) {
+    if (!select(batch, keeps)) {
+      throw new ApiException(
+          ErrorCode.INVALID_RECORD,
+          "The records of the batch at offset " + batch.baseOffset() + " can't be read.");
+    }
   }
 
   /** Collects the remaining records; false when the batch can't be read completely. */

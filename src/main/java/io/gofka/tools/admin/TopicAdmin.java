@@ -118,6 +118,16 @@ public final class TopicAdmin {
     return loop.uni(() -> calls.cluster().ask(metadata(null)).map(TopicListing::of));
   }
 
+  /** As {@link #listing}, from each running broker that answers within some seconds. */
+  public Uni<List<TopicListing>> listingOfAnsweringBrokers() {
+    Call<MetadataResponse> call = metadata(null);
+    return loop.uni(
+        () ->
+            calls
+                .repeat(call.key(), () -> calls.askBrokers(call))
+                .map(answers -> answers.stream().map(TopicListing::of).toList()));
+  }
+
   /** What each running broker knows of these topics. Creates none. */
   public Uni<List<TopicListing>> listingOfEachBroker(Collection<String> names) {
     Call<MetadataResponse> call =

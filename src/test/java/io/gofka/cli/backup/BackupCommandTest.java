@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.backup.format.Guarantee;
+import io.gofka.backup.format.LeftOut;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.store.Backup;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +85,19 @@ class BackupCommandTest {
     new Backup(new FileStorage(folder))
         .write(
             new PointName(0, futureMs, 1, true),
-            new Point("a", futureMs, 1, List.of(), "", Map.of(), "", List.of()));
+            new Point(
+                "a",
+                futureMs,
+                1,
+                List.of(),
+                "",
+                Map.of(),
+                "",
+                List.of(),
+                Map.of(),
+                Guarantee.none(""),
+                new TreeSet<>(),
+                LeftOut.NOTHING));
 
     assertEquals(0, calls.run(List.of("backup", "verify", folder.toString())));
     assertEquals(1, calls.run(List.of("backup", "verify", folder.toString(), "--max-age=1h")));

@@ -100,6 +100,16 @@ public final class SimulatedSource {
     add(builder.build());
   }
 
+  /** Adds a batch with one record to a producer's transaction. */
+  public void produce(long producerId, String key, String value) {
+    RecordBatchBuilder builder = new RecordBatchBuilder(HEAP, 128);
+    builder
+        .producer(producerId, epoch(producerId), sequences.merge(producerId, 1, Integer::sum) - 1)
+        .transactional();
+    builder.add(++serial, Optional.of(Batches.utf8(key)), Optional.of(Batches.utf8(value)));
+    add(builder.build());
+  }
+
   /** Commits a plain batch with one record, and a real time in place of the serial number. */
   public void produceAt(long timestampMs) {
     RecordBatchBuilder builder = new RecordBatchBuilder(HEAP, 128);
@@ -111,12 +121,14 @@ public final class SimulatedSource {
     return epochs.getOrDefault(producerId, 0).shortValue();
   }
 
-  /** Each marker begins a producer epoch (KIP-890). */
   private void endTransaction(long id) {
+    endTransaction(id, random.nextBoolean() ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT);
+  }
+
+  /** Each marker begins a producer epoch (KIP-890). */
+  public void endTransaction(long id, EndTxnMarker.Type type) {
     epochs.merge(id, 1, Integer::sum);
     sequences.remove(id);
-    EndTxnMarker.Type type =
-        random.nextBoolean() ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
     add(new EndTxnMarker(type, 0).batch(HEAP, id, epoch(id), ++serial));
   }
 

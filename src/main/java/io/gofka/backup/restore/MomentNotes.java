@@ -1,0 +1,116 @@
+package io.gofka.backup.restore;
+
+import io.gofka.backup.format.Guarantee;
+import io.gofka.backup.format.Guarantee.Level;
+import io.gofka.backup.format.Point;
+import io.gofka.backup.format.PointName;
+import io.gofka.mirror.plan.TopicRoles;
+import io.gofka.tools.doctor.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Tells what a point lacks of the cluster, and what its guarantee means for the applications. */
+final class MomentNotes {
+  private static final int MAX_NAMED_POINTS = 3;
+
+  private MomentNotes() {}
+
+  /**
+   * The topics and groups that only earlier points have.
+   *
+   * @param names of all points
+   */
+  static List<String> leftOut(Point point, Set<PointName> names) {
+    List<String> notes = new ArrayList<>();
+    addLeftOut("topic", point.leftOut().topics(), names, notes);
+    addLeftOut("group", point.leftOut().groups(), names, notes);
+    return notes;
+  }
+
+  private static void addLeftOut(
+      String kind, Map<String, Long> times, Set<PointName> names, List<String> notes) {
+    SortedMap<Long, List<String>> byTime = new TreeMap<>(Comparator.reverseOrder());
+    times.forEach((name, time) -> byTime.computeIfAbsent(time, any -> new ArrayList<>()).add(name));
+    List<String> older = new ArrayList<>();
+    int named = 0;
+    for (var lacking : byTime.entrySet()) {
+      if (++named > MAX_NAMED_POINTS) {
+        older.addAll(lacking.getValue());
+        continue;
+      }
+      String remedy =
+          names.stream()
+              .filter(name -> name.timestampMs() == lacking.getKey())
+              .findAny()
+              .map(
+                  name -> "For the last point before that, use " + EarlierPoints.option(name) + ".")
+              .orElse("The last point before that has expired.");
+      notes.add(
+          "This point lacks %s, because the options of `gofka backup run` were narrowed. %s"
+              .formatted(Words.named(kind, lacking.getValue()), remedy));
+    }
+    if (!older.isEmpty()) {
+      notes.add(
+          "Only older points have %s. --%s finds the last of these points."
+              .formatted(Words.named(kind, older), kind));
+    }
+  }
+
+  /**
+   * @param topics the names of the topics that are restored
+   * @param isWhole whether all topics and groups of the point are restored
+   */
+  static List<String> guarantee(Point point, Set<String> topics, boolean isWhole) {
+    Guarantee guarantee = point.guarantee();
+    List<String> notes = new ArrayList<>();
+    String meaning =
+        switch (guarantee.level()) {
+          case EXACTLY_ONCE ->
+              "Programs skip nothing. Only programs without transactions, and share groups, may repeat records.";
+          case AT_LEAST_ONCE ->
+              "Programs skip nothing, but may repeat records, also with transactions.";
+          case NONE -> "Programs may skip or repeat records.";
+        };
+    notes.add(
+        "Guarantee: %s. %s %s"
+            .formatted(guarantee.level().text(), meaning, guarantee.cause())
+            .strip());
+    if (guarantee.level() != Level.EXACTLY_ONCE) {
+      addApplications(point, topics, notes);
+    }
+    notes.addAll(guarantee.exceptions());
+    if (!isWhole && guarantee.level() != Level.NONE) {
+      notes.add(
+          "Only a part of the point is restored. Programs that also use other topics or groups may skip or repeat records.");
+    }
+    return notes;
+  }
+
+  private static void addApplications(Point point, Set<String> topics, List<String> notes) {
+    String risk = point.guarantee().level() == Level.NONE ? "skip records, or " : "";
+    Set<String> applications = TopicRoles.applications(point.groups().keySet(), topics);
+    if (!applications.isEmpty()) {
+      notes.add(
+          "These Streams applications may %scount records twice: %s. For exact results, reset them and let them process their input again."
+              .formatted(risk, String.join(", ", applications)));
+    }
+    List<String> positions =
+        topics.stream()
+            .filter(
+                it ->
+                    point.positionTopics().contains(it)
+                        || (TopicRoles.isNamedForPositions(it) && point.positionTopics().isEmpty()))
+            .sorted()
+            .toList();
+    if (!positions.isEmpty()) {
+      notes.add(
+          "Connectors that keep their positions in %s may %swrite their last records again."
+              .formatted(Words.named("topic", positions), risk));
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.gofka.backup;
+
+import static io.gofka.backup.restore.Selection.EVERYTHING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.backup.format.Guarantee;
+import io.gofka.backup.format.Guarantee.Level;
+import io.gofka.backup.format.PointName;
+import io.gofka.backup.restore.Restore;
+import io.gofka.backup.run.Round;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.plan.GroupView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What can't be saved or restored is named, and all else is done. */
+class OddThingsTest {
+  private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
+  private static final TopicPartition TABLE = new TopicPartition("table", 0);
+
+  private final BackupFixture fixture = new BackupFixture(1);
+  private final SimulatedCluster cluster = fixture.cluster;
+
+  @BeforeEach
+  void write() {
+    for (TopicPartition partition : List.of(PLAIN, TABLE)) {
+      cluster.log(partition).produce("k", Optional.of("v"));
+      cluster.offsets.put(partition, new GroupView.Offset(1, ""));
+      cluster.startOffsets.put(partition, new GroupView.Offset(0, ""));
+    }
+  }
+
+  private PointName round() {
+    cluster.pass(1_000);
+    return fixture.round().name();
+  }
+
+  private List<String> notes() {
+    return fixture.plan(fixture.target(), EVERYTHING).notes();
+  }
+
+  @Test
+  void topicThatNoRoundCanReadDoesNotKeepARestoreAtAnOldPoint() {
+    var unused = round();
+    cluster.addPartition("odd");
+    cluster.forbidden.add("odd");
+    cluster.log(PLAIN).produce("k", Optional.of("later"));
+    assertFalse(round().isComplete());
+
+    SimulatedTarget target = fixture.target();
+    assertEquals(
+        List.of("Topic 'odd' is incomplete in the point. It can't be read: forbidden."),
+        fixture.restore(target, EVERYTHING).skipped());
+    assertEquals(Set.of("plain", "table", "lossy"), target.topics.keySet());
+    assertEquals(2, target.topics.get("plain").logs.get(0).end);
+  }
+
+  @Test
+  void groupThatNoRoundCanReadDoesNotCostTheOtherGroups() {
+    cluster.unreadableGroups.add("odd");
+    assertFalse(round().isComplete());
+
+    SimulatedTarget target = fixture.target();
+    assertEquals(
+        List.of("The point lacks group offsets: group 'odd' can't be read: forbidden"),
+        fixture.restore(target, EVERYTHING).skipped());
+    assertEquals(Map.of(SimulatedCluster.GROUP, cluster.offsets), target.groups);
+  }
+
+  @Test
+  void refusedTopicAndGroupAreNamedAndTheRestIsPromoted() {
+    var unused = round();
+    SimulatedTarget target = fixture.target();
+    target.refused.addAll(List.of("plain", SimulatedCluster.GROUP));
+
+    Restore.Outcome outcome = fixture.restore(target, EVERYTHING);
+
+    assertEquals(
+        List.of("Topic 'plain'", "Group 'billing'"),
+        outcome.skipped().stream().map(it -> it.replaceFirst(" is refused.*", "")).toList());
+    assertEquals(List.of(2, 1), List.of(outcome.topics(), outcome.groups()));
+    assertEquals("PROMOTED", target.topics.get("table").state.name());
+    assertEquals(Map.of("workers", Map.of(TABLE, new GroupView.Offset(0, ""))), target.shareGroups);
+  }
+
+  @Test
+  void planAfterNarrowRoundsNamesWhatIsMissingAndThePointThatHasIt() {
+    String at = "use --at " + Instant.ofEpochMilli(round().timestampMs()) + ".";
+    cluster.selection = BackupFixture.selection(SimulatedCluster.ID, "plain", "workers");
+    IntStream.range(0, 3).forEach(any -> assertTrue(round().isComplete()));
+
+    List<String> lacks = notes().stream().filter(it -> it.startsWith("This point lacks")).toList();
+    assertEquals(
+        List.of("This point lacks topics lossy, table", "This point lacks group billing"),
+        lacks.stream().map(it -> it.replaceFirst(", because.*", "")).toList());
+    assertTrue(lacks.stream().allMatch(it -> it.endsWith(at)), lacks.toString());
+
+    cluster.selection = BackupFixture.selection(SimulatedCluster.ID, ".*", ".*");
+    cluster.topics.remove("lossy");
+    var unused = round();
+    assertFalse(notes().toString().contains("lacks"), "a deleted topic is not left out");
+  }
+
+  @Test
+  void planSaysThatNoGuaranteeCoversAMirroredTopic() {
+    cluster.mirrored.add("plain");
+    var unused = round();
+    assertTrue(notes().toString().contains("A mirror was copying topic plain"), notes().toString());
+  }
+
+  @Test
+  void userWhoMayNotHoldCommitsGetsACompletePointAndTheRemedy() {
+    cluster.coordinators.refusal = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+    Round.Result result = fixture.round();
+    assertTrue(result.name().isComplete());
+    assertEquals(Level.AT_LEAST_ONCE, result.point().guarantee().level());
+    assertTrue(result.point().guarantee().cause().contains("Write on the transactional id"));
+  }
+
+  @Test
+  void holdsThatNeverLastEndInAPointWithoutAHold() {
+    cluster.meanwhile = () -> cluster.coordinators.failOver(1);
+    Round.Result result = fixture.round();
+    assertTrue(result.name().isComplete());
+    assertEquals(Level.AT_LEAST_ONCE, result.point().guarantee().level());
+    assertFalse(cluster.coordinators.holds(0), "the other coordinator is released");
+  }
+
+  @Test
+  void endOfALeaderThatWasReplacedMeanwhileIsNotTrusted() {
+    cluster.meanwhile =
+        () -> {
+          if (cluster.coordinators.holds(0)) {
+            cluster.log(PLAIN).elect();
+          }
+        };
+    Round.Result result = fixture.round();
+    assertTrue(result.name().isComplete());
+    assertEquals(
+        Guarantee.none("Topic 'plain' got a new leader while its end was read."),
+        result.point().guarantee());
+  }
+}

@@ -1,7 +1,7 @@
 package io.gofka.backup;
 
 /** A backup or restore can't go on. The message has sentences for users, with the remedy. */
-public final class BackupException extends RuntimeException {
+public class BackupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** The names are the codes in the command's JSON. */

@@ -16,8 +16,9 @@
  *   <li>A point is written after its packs are durable. Packs never change, and only {@code forget}
  *       changes a point. So a command may be killed at any moment, and two runs may overlap.
  *   <li>A point expires only when a later complete point is older than {@code --keep}. A pack is
- *       deleted only if all remaining points could be read, none needs it, and it is a day old.
- *       Points keep their order when the clock jumps, and a jump makes no point older.
+ *       deleted only if all remaining points could be read, none needs it, and it is a day old. A
+ *       failed round deletes its own packs at once, unless a point may name them. Points keep their
+ *       order when the clock jumps, and a jump makes no point older.
  *   <li>A complete point has every record that the cluster had from the round's start to its end.
  *   <li>A point keeps its {@link io.gofka.backup.format.Guarantee}. A round that can't prove a
  *       level names a lower level, and the cause.

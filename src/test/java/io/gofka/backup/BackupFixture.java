@@ -108,6 +108,14 @@ final class BackupFixture {
     }
   }
 
+  Cleanup.Deleted makeRoom() {
+    try {
+      return new Cleanup(storage).makeRoom(keepMs, cluster);
+    } finally {
+      cluster.endCommand();
+    }
+  }
+
   SimulatedTarget target() {
     return new SimulatedTarget(random, cluster.timestampMs());
   }

@@ -79,6 +79,9 @@ class BackupSimulationTest {
     /** What each complete point has restored at first. */
     private final NavigableMap<PointName, String> restored = new TreeMap<>();
 
+    /** Whether points expire as after a round that couldn't write. */
+    private final boolean isDiskFull;
+
     private int forwardJumps;
     private int backwardJumps;
 
@@ -87,6 +90,7 @@ class BackupSimulationTest {
 
     Run(long seed) {
       fixture = new BackupFixture(seed);
+      isDiskFull = seed % 7 >= 5;
       cluster = fixture.cluster;
       random = fixture.random;
       fixture.hasOneClock = seed % 3 != 2;
@@ -251,7 +255,7 @@ class BackupSimulationTest {
     }
 
     private void expire() {
-      Cleanup.Deleted deleted = fixture.expire();
+      Cleanup.Deleted deleted = isDiskFull ? fixture.makeRoom() : fixture.expire();
       if (deleted.bytes() > 0) {
         reached.add(Situation.PACKS_EXPIRED);
         checkKeptPoints();

@@ -9,6 +9,7 @@
  * points/TIME-ID.point       a complete point; TIME is the round's end, as 20270102T030405.678Z
  * points/TIME-ID.partial     a point that lacks something, or was written during a long round
  * topics/HASH/CHAIN-NUMBER-ID-PREVIOUS.pack
+ * forgotten/UUID             empty; a round keeps no point if such an object appears while it runs
  * </pre>
  *
  * <p>HASH is the first 8 bytes of the SHA-256 of the topic's name. CHAIN and ID are random, and

@@ -4,6 +4,7 @@ import io.gofka.backup.BackupException;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileDisk;
+import io.gofka.platform.disk.FileReserve;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class FileStorage implements Storage {
     Path file = root.resolve(key);
     // Two commands that forget topics write the same points.
     Path part = root.resolve(key + "." + UUID.randomUUID() + Disk.TEMPORARY);
+    boolean isMoved = false;
     try {
       createDurably(file.getParent());
       try (var out = new FileOutputStream(part.toFile())) {
@@ -68,10 +70,22 @@ public final class FileStorage implements Storage {
         out.getFD().sync();
       }
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      isMoved = true;
       folderSync.sync(file.getParent());
     } catch (IOException failure) {
+      boolean isFull = !isMoved && isForLackOfRoom(failure, bytes.length);
       var unused = part.toFile().delete(); // It may fill the disk.
-      throw failed("written", key, failure);
+      BackupException failed = failed("written", key, failure);
+      throw isFull ? new DiskFullException(failed.getMessage()) : failed;
+    }
+  }
+
+  private boolean isForLackOfRoom(IOException failure, long neededBytes) {
+    try {
+      return FileReserve.saysLackOfRoom(failure)
+          || (Files.isWritable(root) && Files.getFileStore(root).getUsableSpace() < neededBytes);
+    } catch (IOException unknown) {
+      return false;
     }
   }
 

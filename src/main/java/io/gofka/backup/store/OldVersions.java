@@ -11,9 +11,22 @@ public final class OldVersions {
 
   /** Sentences for users; empty if nothing of the topic stays. */
   public static Optional<String> afterForgetting(Storage storage, String topic) {
+    return sentences(
+        storage,
+        "the topic's records stay as old versions below %s, and its name, settings and group offsets below %s."
+            .formatted(PackName.folderOf(topic), PointName.FOLDER));
+  }
+
+  /** Sentences for users; empty if nothing of the points stays. */
+  public static Optional<String> afterDeletingPoints(Storage storage) {
+    return sentences(storage, "the points and their records stay as old versions.");
+  }
+
+  private static Optional<String> sentences(Storage storage, String whatStays) {
     String rest =
-        " the topic's records stay as old versions below %s, and its name, settings and group offsets below %s. A lifecycle rule with NoncurrentVersionExpiration for the backup's prefix removes old versions; no point needs them."
-            .formatted(PackName.folderOf(topic), PointName.FOLDER);
+        " "
+            + whatStays
+            + " A lifecycle rule with NoncurrentVersionExpiration for the backup's prefix removes old versions; no point needs them.";
     try {
       return switch (storage.versioning()) {
         case OFF -> Optional.empty();

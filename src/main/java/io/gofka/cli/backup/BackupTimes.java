@@ -35,6 +35,10 @@ final class BackupTimes {
    * @param text null if {@code --at} isn't given
    */
   static OptionalLong at(CommandOutput output, String text) {
+    return at(output, "--at", text);
+  }
+
+  static OptionalLong at(CommandOutput output, String option, String text) {
     if (text == null || text.equals("latest")) {
       return OptionalLong.empty();
     }
@@ -45,7 +49,8 @@ final class BackupTimes {
             .orElseThrow(
                 () ->
                     output.mistake(
-                        "--at takes latest, an age such as 2h, or a time such as 2027-01-01T09:14; not '"
+                        option
+                            + " takes latest, an age such as 2h, or a time such as 2027-01-01T09:14; not '"
                             + text
                             + "'")));
   }

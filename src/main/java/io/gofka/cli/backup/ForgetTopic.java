@@ -1,6 +1,7 @@
 package io.gofka.cli.backup;
 
 import io.gofka.backup.BackupException;
+import io.gofka.backup.format.PointName;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
 import io.gofka.backup.store.OldVersions;
@@ -8,8 +9,10 @@ import io.gofka.cli.CommandOutput;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.Printable;
+import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "forget",
     description = {
-      "Erase a topic from all points of a backup, after asking. Needs no cluster.",
+      "Erase a topic from all points of a backup, or delete old points, after asking. Needs no cluster.",
       "A bucket with versioning keeps the data until a lifecycle rule removes old versions."
     },
     abbreviateSynopsis = true)
@@ -32,18 +35,75 @@ final class ForgetTopic implements Callable<Integer> {
   @Option(
       names = "--topic",
       paramLabel = "TOPIC",
-      required = true,
-      description = "The topic. The newest point must not have it.")
+      description = "The topic. Without --force, the newest point must not have it.")
   private String topic;
+
+  @Option(
+      names = "--force",
+      description =
+          "Erase the topic although the newest point or an unfinished round has it, as on a full disk. A running round fails.")
+  private boolean force;
+
+  @Option(
+      names = "--before",
+      paramLabel = "TIME",
+      description =
+          "Instead of a topic, delete the points before this time: an age such as 2d, or a time such as 2027-01-01T09:14. The last complete point that is an hour old stays.")
+  private String before;
 
   @Override
   public Integer call() {
-    return location.read(output, this::forget);
+    if ((topic == null) == (before == null) || (force && topic == null)) {
+      throw output.mistake("Give either --topic, with or without --force, or --before");
+    }
+    if (topic != null) {
+      return location.read(output, this::forget);
+    }
+    long beforeMs = BackupTimes.at(output, "--before", before).orElse(Long.MAX_VALUE);
+    return location.read(output, backup -> forgetPoints(backup, beforeMs));
+  }
+
+  private int forgetPoints(Backup backup, long beforeMs) {
+    List<PointName> points = Cleanup.pointsBefore(backup, beforeMs, Clock.SYSTEM);
+    if (points.isEmpty()) {
+      throw new BackupException(
+          BackupException.Kind.BACKUP_NOT_FOUND,
+          "No point before that time can be deleted. The last complete point that is an hour old stays, and all later points.");
+    }
+    PointName kept = backup.names().higher(points.get(points.size() - 1));
+    Optional<String> stays = OldVersions.afterDeletingPoints(backup.storage());
+    String plan =
+        "Delete %s, and the packs that are a day old and that no other point needs. The oldest point is then of %s.%s"
+            .formatted(
+                Counts.of(points.size(), "point"),
+                BackupTimes.time(kept),
+                stays.map(it -> " " + it).orElse(""));
+    boolean erases = options.confirmsOffline(output, out -> out.println(Printable.of(plan)));
+    Cleanup.Deleted deleted =
+        erases
+            ? new Cleanup(backup.storage()).forgetBefore(kept, Clock.SYSTEM)
+            : new Cleanup.Deleted(points.size(), 0);
+    output.print(
+        erases
+            ? "Deleted %s and %s."
+                .formatted(Counts.of(deleted.points(), "point"), Bytes.text(deleted.bytes()))
+            : PlanOptions.UNCHANGED,
+        JsonObject.of(
+            "points",
+            deleted.points(),
+            "bytes",
+            deleted.bytes(),
+            "erased",
+            erases,
+            "warnings",
+            stays.stream().toList()));
+    return 0;
   }
 
   private int forget(Backup backup) {
     var cleanup = new Cleanup(backup.storage());
-    Cleanup.Deleted planned = cleanup.planToForget(topic);
+    var ifInUse = force ? Cleanup.IfInUse.FORCE : Cleanup.IfInUse.REFUSE;
+    Cleanup.Deleted planned = cleanup.planToForget(topic, ifInUse);
     Optional<String> stays = OldVersions.afterForgetting(backup.storage(), topic);
     String note = stays.map(sentences -> " " + sentences).orElse("");
     if (planned.points() == 0 && planned.bytes() == 0) {
@@ -61,7 +121,7 @@ final class ForgetTopic implements Callable<Integer> {
                 note);
     boolean erases = options.confirmsOffline(output, out -> out.println(Printable.of(plan)));
     if (erases) {
-      cleanup.forget(topic);
+      cleanup.forget(topic, ifInUse);
     }
     output.print(
         erases

@@ -6,8 +6,8 @@ import io.gofka.backup.format.Point;
 import io.gofka.backup.run.ClientSource;
 import io.gofka.backup.run.Round;
 import io.gofka.backup.store.ArchivedPacks;
-import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.Cleanup;
+import io.gofka.backup.store.RoundAttempts;
 import io.gofka.backup.store.Storage;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.mirror.PatternOptions;
@@ -196,15 +196,17 @@ final class RunBackup implements Callable<Integer> {
             false,
             (long) Math.ceil(throttle * MIB),
             0);
-    var backup = new Backup(storage);
+    var attempts = new RoundAttempts(storage, keepMs, Clock.SYSTEM);
     Round.Result result =
-        new Round(
-                backup,
-                new ClientSource(client, selection),
-                new Round.Options(selection, keepMs, full, !withoutHold),
-                new SecureRandom(),
-                new ProgressLines(connection, "Copied"))
-            .run();
+        attempts.run(
+            backup ->
+                new Round(
+                        backup,
+                        new ClientSource(client, selection),
+                        new Round.Options(selection, keepMs, full, !withoutHold),
+                        new SecureRandom(),
+                        new ProgressLines(connection, "Copied"))
+                    .run());
     full = false;
     List<String> warnings = new ArrayList<>(result.point().warnings());
     if (result.point().topics().isEmpty()) {
@@ -217,9 +219,9 @@ final class RunBackup implements Callable<Integer> {
         warnings.add("The metric can't be written: " + failure.getMessage());
       }
     }
-    var deleted = new Cleanup.Deleted(0, 0);
+    Cleanup.Deleted deleted = attempts.deleted();
     try {
-      deleted = new Cleanup(storage).expire(result.point().keepMs(), Clock.SYSTEM);
+      deleted = deleted.plus(new Cleanup(storage).expire(result.point().keepMs(), Clock.SYSTEM));
     } catch (BackupException failure) {
       warnings.add("Old points can't be deleted. " + failure.getMessage());
     }
@@ -255,7 +257,7 @@ final class RunBackup implements Callable<Integer> {
                   Counts.of(point.topics().size(), "topic"),
                   Counts.of(point.allGroups().size(), "group"),
                   Bytes.text(result.copiedBytes()),
-                  deleted.points() == 0
+                  deleted.equals(Cleanup.Deleted.NOTHING)
                       ? ""
                       : " Deleted %s and %s."
                           .formatted(

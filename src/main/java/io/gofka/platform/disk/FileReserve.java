@@ -181,15 +181,19 @@ public final class FileReserve {
     if (file.isEmpty() || !(failure instanceof IOException)) {
       return false;
     }
-    String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
     try {
-      return text.contains("no space left")
-          || text.contains("not enough space")
-          || text.contains("quota exceeded")
-          || usableBytes() < FULL_BYTES;
+      return saysLackOfRoom(failure) || usableBytes() < FULL_BYTES;
     } catch (IOException unknown) {
       return false;
     }
+  }
+
+  /** By its message alone, which the system may have translated. */
+  public static boolean saysLackOfRoom(Throwable failure) {
+    String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+    return text.contains("no space left")
+        || text.contains("not enough space")
+        || text.contains("quota exceeded");
   }
 
   private synchronized void giveUp(Path path) throws IOException {

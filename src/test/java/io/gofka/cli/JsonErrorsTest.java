@@ -1,11 +1,11 @@
 package io.gofka.cli;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.connection.ScriptedNode;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.DescribeAclsResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse;
@@ -13,9 +13,7 @@ import io.gofka.support.InCi;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,12 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The codes that scripts get with {@code --json} when a node fails to answer, or refuses. */
 @InCi
 class JsonErrorsTest {
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
+  private final Vertx vertx = TestVertx.forTest();
 
   /** The node offers only DescribeAcls and DescribeQuorum. */
   private JsonObject error(String name, Consumer<Asked> script) throws Exception {

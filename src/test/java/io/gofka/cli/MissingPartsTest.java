@@ -9,6 +9,7 @@ import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AlterClientQuotasResponse;
@@ -24,7 +25,6 @@ import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class MissingPartsTest {
   private static final int MAY_DESCRIBE = 1 << 8;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls calls = new CommandLineCalls();
   private volatile int operationsOnCluster = MAY_DESCRIBE;
   private volatile boolean tellsOffsets = true;
@@ -43,11 +43,6 @@ class MissingPartsTest {
   void start() throws Exception {
     nodes = new ScriptedCluster(vertx, 2, (nodeId, asked) -> answer(asked));
     nodes.create("t", 2);
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private ApiMessage answer(Asked asked) {

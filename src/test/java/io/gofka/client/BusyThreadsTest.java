@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.EmbeddedNode;
 import io.gofka.common.tls.TestCertificates;
+import io.gofka.node.TestVertx;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
@@ -40,7 +41,7 @@ class BusyThreadsTest {
   private static GofkaCluster cluster;
 
   private final Vertx vertx =
-      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2).setWorkerPoolSize(1));
+      TestVertx.create(new VertxOptions().setEventLoopPoolSize(2).setWorkerPoolSize(1));
   private final Gofka kafka =
       Gofka.builder(cluster.bootstrap())
           .vertx(vertx)

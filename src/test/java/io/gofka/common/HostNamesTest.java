@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.node.TestVertx;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @InCi
 class HostNamesTest {
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final io.vertx.core.Context context = vertx.getOrCreateContext();
   private final Map<String, String> hosts = new ConcurrentHashMap<>();
   private final Map<String, CountDownLatch> silent = new ConcurrentHashMap<>();

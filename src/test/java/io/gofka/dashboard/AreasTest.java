@@ -9,6 +9,7 @@ import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,20 +19,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The calls and views of all areas form one HTTP API. */
 class AreasTest {
   private static final Pattern PATH_FIELD = Pattern.compile("\\{([^}]*)}");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final List<Area> areas = AllAreas.create(vertx);
-
-  @AfterEach
-  void stop() {
-    vertx.close().toCompletionStage().toCompletableFuture().join();
-  }
 
   private List<Call> calls() {
     List<Call> calls = areas.stream().flatMap(area -> area.calls().stream()).toList();

@@ -10,6 +10,7 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a logged-in user needs for each call and view, as docs/security.md promises it. */
@@ -32,7 +32,7 @@ class RequiredPermissionsTest {
   private static final Map<String, String> FIELDS =
       Map.of("topic", "t", "group", "g", "name", "n", "id", "i");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final List<Area> areas = AllAreas.create(vertx);
 
   /** Allows what it has been told to, and remembers what it has denied last. */
@@ -65,11 +65,6 @@ class RequiredPermissionsTest {
       return new Caller(
           USER, InetAddress.getLoopbackAddress(), new Permissions(this, Map::of, chaosUsers));
     }
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 
   @Test

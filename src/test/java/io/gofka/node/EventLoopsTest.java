@@ -35,7 +35,7 @@ class EventLoopsTest {
     logger.setAdditive(false);
     logger.addAppender(appender);
     System.setProperty(EventLoops.BLOCKED_MS, "50");
-    Vertx vertx = Vertx.vertx(EventLoops.options(1));
+    Vertx vertx = TestVertx.create(EventLoops.options(1));
     try {
       Future<ILoggingEvent> event =
           EventLoops.of(vertx, 1)

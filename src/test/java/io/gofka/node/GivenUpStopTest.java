@@ -10,17 +10,11 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class GivenUpStopTest {
-  private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
+  private final Vertx vertx = TestVertx.forTest(EventLoops.options(1));
   private final Stages stages = new Stages(EventLoops.of(vertx, 1));
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
-  }
 
   @Test
   void remainingStagesKeepTheirWorkersIfTheHungStageEndsFirst() throws Exception {

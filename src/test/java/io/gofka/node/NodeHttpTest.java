@@ -23,16 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class NodeHttpTest {
-  private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
-  }
+  private final Vertx vertx = TestVertx.forTest(EventLoops.options(1));
 
   private Future<Optional<URI>> start(Map<String, String> settings, List<Integer> ports) {
     Bus bus = new Bus(vertx);

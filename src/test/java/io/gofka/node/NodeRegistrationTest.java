@@ -57,7 +57,7 @@ class NodeRegistrationTest {
   @Test
   void onlyBrokerThatIsUnregisteredBeforeItsRegistrationIsAnsweredRegistersAgain()
       throws Exception {
-    Vertx vertx = Vertx.vertx();
+    Vertx vertx = TestVertx.create();
     try {
       Bus bus = new Bus(vertx);
       var node =

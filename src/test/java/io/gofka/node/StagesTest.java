@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,13 +28,8 @@ class StagesTest {
 
   @BeforeEach
   void start() {
-    vertx = Vertx.vertx(EventLoops.options(DATA_LOOPS));
+    vertx = TestVertx.forTest(EventLoops.options(DATA_LOOPS));
     stages = new Stages(EventLoops.of(vertx, DATA_LOOPS));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private VerticleBase part(String name, boolean stopsCleanly) {

@@ -1,6 +1,7 @@
 package io.gofka.support;
 
 import io.gofka.common.HostPort;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -13,7 +14,7 @@ import java.time.Duration;
  * of the round trip. A broker has to advertise this port, or its clients take the short way.
  */
 public final class SlowLink implements AutoCloseable {
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
   private final NetClient net = vertx.createNetClient();
   private final HostPort server;
   private final long oneWayMs;

@@ -13,6 +13,7 @@ import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.shell.LoneLog;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
@@ -43,7 +44,7 @@ public final class AdminBroker {
       new RequestContext.Connection(1, "PLAINTEXT", local(7, 9092), local(1, 40000));
 
   public final BrokerContext context;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final Bus bus = new Bus(vertx);
   public final TestLoop loop = new TestLoop(vertx);
   private final LocalImage local;

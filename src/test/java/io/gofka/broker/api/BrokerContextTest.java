@@ -11,6 +11,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.CreateTopicsRequest;
@@ -23,13 +24,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BrokerContextTest {
   private static final int TIMEOUT_MS = 30_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final BrokerContext context =
@@ -40,11 +40,6 @@ class BrokerContextTest {
           new LogShards(1),
           () -> ClusterImage.EMPTY,
           () -> BrokerConfig.of(Map.of()));
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
-  }
 
   // The client's next request may come on a connection of the busy loop, which reads its sockets
   // before it takes in what was announced.

@@ -7,6 +7,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.record.Images;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -14,18 +15,12 @@ import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Vertx;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LocalImageTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-  }
 
   @Test
   void dynamicSettingsApplyWhenAChangeOvertakesTheFirstImage() throws Exception {

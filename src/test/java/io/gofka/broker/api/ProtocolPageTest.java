@@ -9,6 +9,7 @@ import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.mirror.api.MirrorApis;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
@@ -17,14 +18,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Holds the table of APIs in docs/protocol.md against the handlers that are registered. */
 class ProtocolPageTest {
   private static final Path PAGE = Path.of("docs/protocol.md");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final BrokerContext context =
       new BrokerContext(
           vertx,
@@ -33,11 +33,6 @@ class ProtocolPageTest {
           new LogShards(1),
           () -> ClusterImage.EMPTY,
           () -> BrokerConfig.DEFAULTS);
-
-  @AfterEach
-  void close() {
-    vertx.close();
-  }
 
   @Test
   void pageListsEveryApiWithItsVersionsAndHandler() {

@@ -17,6 +17,7 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiMessage;
@@ -50,7 +51,7 @@ public final class ScriptedCluster {
           "group.version", new VersionRange((short) 0, (short) 1));
 
   public final BrokerContext context;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final AtomicReference<CommandRequest<?, ?>> lastRequest = new AtomicReference<>();

@@ -5,6 +5,7 @@ import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.TestVertx;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.netty.channel.Channel;
@@ -80,7 +81,7 @@ class CongestionControlTest {
   @Test
   @Needs(Need.LINUX)
   void onlyTheMachinesOwnClientsAreNotPaced() throws Exception {
-    vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
+    vertx = TestVertx.create(new VertxOptions().setPreferNativeTransport(true));
     assertTrue(
         vertx.isNativeTransportEnabled(), () -> "" + vertx.unavailableNativeTransportCause());
     String usual = Files.readString(DEFAULT).trim();
@@ -95,7 +96,7 @@ class CongestionControlTest {
 
   @Test
   void withoutTheNativeTransportNothingIsChosen() throws Exception {
-    vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(false));
+    vertx = TestVertx.create(new VertxOptions().setPreferNativeTransport(false));
     assertEquals(List.of("none", "none", "none"), chosen("127.0.0.1", "127.0.0.1", 2));
   }
 }

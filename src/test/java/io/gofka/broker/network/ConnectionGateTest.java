@@ -1,12 +1,12 @@
 package io.gofka.broker.network;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.broker.network.ConnectionGate.Arrival;
 import io.gofka.broker.network.ConnectionGate.Idlest;
 import io.gofka.broker.network.ConnectionGate.Server;
+import io.gofka.node.TestVertx;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -17,23 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The gate between a listener and connections that the test makes up. */
 class ConnectionGateTest {
   private static final int MANY = 1_000;
 
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void close() throws Exception {
-    vertx
-        .close()
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
+  private final Vertx vertx = TestVertx.forTest();
 
   private static ConnectionLimits limits(int connections) {
     return new ConnectionLimits(connections, Map.of(), MANY, Map.of(), Optional.empty());
@@ -84,6 +74,7 @@ class ConnectionGateTest {
     long firstNs = askedNs.take();
     askedNs.take();
     long pauseMs = TimeUnit.NANOSECONDS.toMillis(askedNs.take() - firstNs);
+    gate.limit(limits(MANY)); // Otherwise the gate keeps asking, and Vert.x can't close.
     assertTrue(pauseMs >= ConnectionGate.PAUSE_MS, pauseMs + " ms for two questions");
   }
 }

@@ -13,6 +13,7 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.quota.RequestQuota;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -55,7 +56,7 @@ import org.junit.jupiter.api.Test;
 
 /** The listener on real sockets, with handlers that the test answers for. */
 class KafkaServerVerticleTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final ApiRegistry registry = new ApiRegistry();
   private final BlockingQueue<Promise<Reply>> heartbeats = new LinkedBlockingQueue<>();
   private final Queue<Promise<Reply>> everyHeartbeat = new ConcurrentLinkedQueue<>();

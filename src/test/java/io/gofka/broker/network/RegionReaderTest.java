@@ -11,6 +11,7 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.Payload;
 import io.gofka.common.ReadableRegion;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.quota.RequestQuota;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -44,7 +45,7 @@ class RegionReaderTest {
   /** What the sockets of both sides may hold, and the connection besides. */
   private static final int MAX_AHEAD_BYTES = 4 << 20;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final AtomicLong readBytes = new AtomicLong();
   private final AtomicLong released = new AtomicLong();
   private volatile long failsAt = Long.MAX_VALUE;

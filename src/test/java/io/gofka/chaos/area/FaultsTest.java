@@ -24,6 +24,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;
@@ -50,7 +51,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The calls of the page Chaos, on a node whose faults are real. */
 @InCi
 class FaultsTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final HeldTimers timers = new HeldTimers(vertx);
   private final Context context = vertx.getOrCreateContext();
   private final Bus bus = new Bus(vertx);
@@ -130,11 +130,6 @@ class FaultsTest {
     cluster.node("broker-1", 1, Set.of(Role.BROKER), new JsonObject());
     cluster.node("broker-2", 2, Set.of(Role.BROKER), new JsonObject());
     cluster.node("node-3", 3, EnumSet.allOf(Role.class), new JsonObject());
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private static <T> T await(Future<T> future) {

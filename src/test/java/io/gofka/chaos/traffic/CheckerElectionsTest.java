@@ -10,6 +10,7 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicPartition;
 import io.gofka.common.Clock;
+import io.gofka.node.TestVertx;
 import io.gofka.support.Seeds;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
@@ -102,7 +103,7 @@ class CheckerElectionsTest {
 
   @Test
   void recordsThatARealClusterLosesAfterTheyWereReadAreCounted() {
-    Vertx vertx = Vertx.vertx();
+    Vertx vertx = TestVertx.create();
     Context loop = vertx.getOrCreateContext();
     Checker checker = new Checker();
     try (GofkaCluster cluster = GofkaCluster.builder().nodes(2).start();

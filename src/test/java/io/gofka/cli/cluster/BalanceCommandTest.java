@@ -1,6 +1,5 @@
 package io.gofka.cli.cluster;
 
-import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import io.gofka.client.Gofka;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the command makes of a cluster of three brokers, the third of which is new. */
 @InCi
 class BalanceCommandTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls command = new CommandLineCalls();
   private final StringWriter out = command.out;
   private final StringWriter err = command.err;
@@ -51,11 +50,6 @@ class BalanceCommandTest {
     for (int i = 0; i < 6; i++) {
       cluster.replicas.put(i, i % 2 == 0 ? List.of(1, 2) : List.of(2, 1));
     }
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private int run(String... arguments) {

@@ -10,6 +10,7 @@ import io.gofka.client.connection.ScriptedNode;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.NodeNames;
@@ -64,7 +65,7 @@ class ClusterCommandTest {
     ApiKey.REMOVE_RAFT_VOTER
   };
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final CommandLineCalls command = new CommandLineCalls();
   private final StringWriter out = command.out;
   private final StringWriter err = command.err;

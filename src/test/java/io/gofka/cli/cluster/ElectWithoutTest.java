@@ -9,6 +9,7 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.WaitReason;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.NodeNames;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partition t-0 waits for broker 2, whose name is "west". Broker 1 has five of its records. */
 class ElectWithoutTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls calls = new CommandLineCalls();
   private final Map<Integer, LeaderlessPartition> leaderless = new ConcurrentSkipListMap<>();
   private final List<Integer> elected = new CopyOnWriteArrayList<>();
@@ -47,11 +47,6 @@ class ElectWithoutTest {
   void start() throws Exception {
     nodes = new ScriptedCluster(vertx, 1, (nodeId, asked) -> answer(asked));
     leaderless.put(0, electable(0, 5));
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private static LeaderlessPartition electable(int index, long endOffset) {

@@ -8,6 +8,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.TopicPartition;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
@@ -17,13 +18,12 @@ import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Brokers 1 and 2 lead t-0 and t-1. They tell offsets, and never answer a fetch. */
 class MissingLeaderTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls calls = new CommandLineCalls();
   private volatile long endOffset;
   private ScriptedCluster nodes;
@@ -32,11 +32,6 @@ class MissingLeaderTest {
   void start() throws Exception {
     nodes = new ScriptedCluster(vertx, 2, this::answer);
     nodes.create("t", 2);
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private ApiMessage answer(int nodeId, Asked asked) {

@@ -12,6 +12,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.verify.VerifyVerticle;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.gofka.protocol.message.VerifyTierResponse;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The topic has one partition with two pages. */
@@ -29,14 +29,9 @@ class VerifyTopicTest {
   private static final VerifyTierResponse FIRST_PAGE = pageUpTo(10);
   private static final VerifyTierResponse LAST_PAGE = pageUpTo(20);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls calls = new CommandLineCalls();
   private ScriptedCluster nodes;
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-  }
 
   private static VerifyTierResponse pageUpTo(long offset) {
     return new VerifyTierResponse()

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.ScriptedPartitions;
 import io.gofka.common.ErrorCode;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The state of a topic whose first partition is being moved to broker 3, which is behind. */
 class TopicsCommandTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private ScriptedPartitions cluster;
 
   @BeforeEach
@@ -25,11 +25,6 @@ class TopicsCommandTest {
     cluster.pollsUntilDone = Integer.MAX_VALUE;
     cluster.adding = List.of(3);
     cluster.outOfSync = Set.of(3);
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private String state() {

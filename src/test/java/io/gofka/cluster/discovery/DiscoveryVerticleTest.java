@@ -11,6 +11,7 @@ import io.gofka.common.FoundNode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.Hang;
@@ -36,8 +37,8 @@ class DiscoveryVerticleTest {
   private final String group = "verticle-" + ProcessHandle.current().pid();
   private final List<Integer> ports = Stream.of(Ports.free(), Ports.free()).sorted().toList();
   private final int contact = ports.get(1);
-  private final Vertx vertx = Vertx.vertx();
-  private final Vertx otherVertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
+  private final Vertx otherVertx = TestVertx.create();
   private final List<FoundNodes> announced = new CopyOnWriteArrayList<>();
 
   @AfterEach

@@ -18,6 +18,7 @@ import io.gofka.metadata.raft.core.RaftMessage;
 import io.gofka.metadata.raft.core.RaftSend;
 import io.gofka.metadata.raft.shell.PeerUnreachable;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
@@ -107,7 +108,7 @@ public final class TalkingNode implements AutoCloseable {
       loadClasses();
     }
     this.vertx =
-        Vertx.vertx(
+        TestVertx.create(
             new VertxOptions()
                 .setPreferNativeTransport(
                     true) // As in production; and a closed socket is gone at once.

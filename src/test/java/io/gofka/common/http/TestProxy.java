@@ -2,6 +2,7 @@ package io.gofka.common.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.node.TestVertx;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpMethod;
@@ -29,7 +30,7 @@ public final class TestProxy implements AutoCloseable {
 
   public volatile Mode mode = Mode.TUNNEL;
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
   private final NetClient client = vertx.createNetClient();
   private final int targetPort;
   private final int port;

@@ -10,6 +10,7 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.MetadataVerticle;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -35,7 +36,7 @@ public class RuntimeNode implements AutoCloseable {
   public static final UUID TOPIC_ID = new UUID(7, 7);
 
   public final Vertx vertx =
-      Vertx.vertx(
+      TestVertx.create(
           new VertxOptions()
               .setMaxEventLoopExecuteTime(200)
               .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS));

@@ -16,6 +16,7 @@ import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.RaiseSchemaIdCommand;
@@ -29,7 +30,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  * The leader of a {@code _schemas} whose ids are not in the metadata, as release 0.2.0 leaves it.
  */
 class IdsAfterUpgradeTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final MovableClock clock = new MovableClock();
@@ -75,11 +75,6 @@ class IdsAfterUpgradeTest {
     var verticle = new RegistryVerticle(bus, 1, BrokerConfig.DEFAULTS, clock, () -> 1);
     await(vertx.deployVerticle(verticle));
     registry = new NodeRegistry(verticle, Words::parse, clock);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<SchemaAddresses.Excerpt> answer(SchemaAddresses.Exchange asked) {

@@ -15,6 +15,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.schema.Mode;
@@ -29,13 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A broker whose first change is committed, but the answer is lost. */
 class RegistryVerticleTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final MemoryTopic topic = new MemoryTopic(Integer.MAX_VALUE);
   private Runnable meanwhile = () -> {};
   private boolean hasLostAnswer;
@@ -62,11 +62,6 @@ class RegistryVerticleTest {
         new RegistryVerticle(bus, 1, BrokerConfig.DEFAULTS, clock, new Random(1)::nextLong);
     await(vertx.deployVerticle(verticle));
     registry = new NodeRegistry(verticle, Words::parse, clock);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<Excerpt> answer(Exchange asked) {

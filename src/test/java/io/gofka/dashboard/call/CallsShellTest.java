@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.tls.LogLines;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -26,7 +27,7 @@ class CallsShellTest {
             "Arrives after the stop.",
             List.of(),
             request -> Future.succeededFuture(new JsonObject()));
-    Vertx vertx = Vertx.vertx();
+    Vertx vertx = TestVertx.create();
     Deployable dashboard =
         new Deployable() {
           @Override

@@ -18,6 +18,7 @@ import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
@@ -37,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.HashTreePMap;
@@ -48,7 +48,7 @@ import org.pcollections.TreePMap;
 class ClusterShellTest {
   private static final Section<JsonObject> COUNT = new Section<>("count") {};
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Context context = vertx.getOrCreateContext();
   private final Bus bus = new Bus(vertx);
   private final Node one = new Node("gofka-1");
@@ -203,11 +203,6 @@ class ClusterShellTest {
             return Future.succeededFuture();
           });
     }
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
   @Test

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permission;
+import io.gofka.node.TestVertx;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class FeedsShellTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
 
   /** Gets its answer only after somebody has begun to wait for it. */
   private final class SlowView implements View {
@@ -35,11 +35,6 @@ class FeedsShellTest {
           });
       return answer.future();
     }
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   @Test

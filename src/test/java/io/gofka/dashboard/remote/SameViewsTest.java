@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.standalone.StandaloneVerticle;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.message.JoinGroupRequest;
 import io.gofka.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.gofka.protocol.message.JoinGroupResponse;
@@ -101,7 +102,7 @@ class SameViewsTest {
         .alterConsumerGroupOffsets("idle", Map.of(FIRST, new OffsetAndMetadata(7)))
         .all()
         .get();
-    Vertx vertx = Vertx.vertx();
+    Vertx vertx = TestVertx.create();
     try (var classic = consumer("classic");
         var modern = consumer("consumer");
         var share =

@@ -5,6 +5,7 @@ import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeClusterResponse;
@@ -63,7 +64,7 @@ final class ScriptedKafka implements Clock {
   volatile long committed = 100;
   volatile boolean withMembers = true;
   volatile String retentionMs = "1000";
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final Context loop = vertx.getOrCreateContext();
   private final AtomicLong nowMs = new AtomicLong();
   private final Gofka client;

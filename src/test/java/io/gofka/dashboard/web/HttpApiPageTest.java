@@ -12,7 +12,7 @@ import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.web.AnswerDescription.Property;
 import io.gofka.docs.GeneratedPage;
 import io.gofka.docs.MarkdownTable;
-import io.gofka.support.Hang;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Holds docs/http-api.md against the code. {@code -Dgofka.rewrite=true} writes it anew. */
@@ -49,12 +48,7 @@ class HttpApiPageTest {
       - **[Views](#views)** return what a page of the dashboard shows. The first view after a pause takes 1.5 s, until all nodes have reported.
       """;
 
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    Hang.await(vertx.close());
-  }
+  private final Vertx vertx = TestVertx.forTest();
 
   @Test
   void pageHasEveryCallAndViewWithItsAnswer() throws IOException {

@@ -12,6 +12,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.node.TestVertx;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
@@ -37,7 +38,7 @@ class PageLoginTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) {
-    vertx = Vertx.vertx();
+    vertx = TestVertx.create();
     node = new SecuredNode(folder, SecuredNode.LOCKED + "chaos: {enabled: true, users: [tess]}\n");
     for (String topic : List.of("orders", "secret")) {
       node.done("admin", "POST", "/topics", "{'name':'" + topic + "','partitions':1}");

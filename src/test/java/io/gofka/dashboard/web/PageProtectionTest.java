@@ -11,6 +11,7 @@ import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TlsSettings;
+import io.gofka.node.TestVertx;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
@@ -149,7 +150,7 @@ class PageProtectionTest {
 
       RegistryAddress address =
           RegistryAddress.of(node.page() + "registry").withLogin("admin", "adminadmin");
-      Vertx vertx = Vertx.vertx();
+      Vertx vertx = TestVertx.create();
       RegistryAddress trusting =
           address.withTrust(new PemTrustOptions().addCertPath(ca.toString()));
       assertEquals(List.of(), new RemoteRegistry(vertx, trusting).subjects("", false).await());

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.gofka.node.TestVertx;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Compatibility;
@@ -68,7 +69,7 @@ class RegistryRoutesTest {
     level = AUDIT.getLevel();
     AUDIT.setLevel(Level.INFO);
     AUDIT.addAppender(LINES);
-    vertx = Vertx.vertx();
+    vertx = TestVertx.create();
     issuer = new TestIssuer();
     String more =
         "http.path: /kafka\nhttp.registry_port: %d\nlogin.oauth: {issuer: '%s', audience: kafka}\n";

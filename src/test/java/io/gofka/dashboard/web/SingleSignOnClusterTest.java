@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.TestVertx;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.TestNode;
@@ -50,7 +51,7 @@ class SingleSignOnClusterTest {
 
   @BeforeAll
   static void start() {
-    vertx = Vertx.vertx();
+    vertx = TestVertx.create();
     provider = IdentityProvider.startWithPrivateCa();
     TestNode first = node(1, "controller,broker").with("login.users.admin", "adminadmin").start();
     broker = withSingleSignOn(2, "broker");

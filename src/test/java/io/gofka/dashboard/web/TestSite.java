@@ -13,6 +13,7 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -35,7 +36,7 @@ final class TestSite implements AutoCloseable {
   /** Small, so that a browser that doesn't read is noticed soon. */
   private static final int SEND_BUFFER_BYTES = 16 * 1024;
 
-  final Vertx vertx = Vertx.vertx();
+  final Vertx vertx = TestVertx.create();
 
   /** What the views {@code state} and {@code records} show. */
   final AtomicReference<JsonObject> state = new AtomicReference<>(new JsonObject().put("a", 1));

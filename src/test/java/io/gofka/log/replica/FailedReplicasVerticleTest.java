@@ -13,6 +13,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
@@ -31,7 +32,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.HashTreePMap;
@@ -43,7 +43,7 @@ class FailedReplicasVerticleTest {
   private static final long EPOCH = 44;
   private static final long RETRY_MS = 100;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final Context context = vertx.getOrCreateContext();
   private final BlockingQueue<ReplicasFailedCommand> told = new LinkedBlockingQueue<>();
@@ -61,11 +61,6 @@ class FailedReplicasVerticleTest {
                   return Future.succeededFuture(new CommandResult<>(null, 1));
                 }));
     await(vertx.deployVerticle(new FailedReplicasVerticle(bus, 1, PROCESS, RETRY_MS)));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private <T> void on(Supplier<Future<T>> action) throws Exception {

@@ -14,6 +14,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
@@ -30,7 +31,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
@@ -46,14 +46,9 @@ class IsrVerticleTest {
           List.of(new InSync(1, -1), new InSync(2, 44)),
           LeaderRecoveryState.RECOVERED);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final CompletableFuture<CommandRequest<?, ?>> asked = new CompletableFuture<>();
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
-  }
 
   @Test
   void changesAreAskedForUnderTheEpochOfThisProcess() throws Exception {

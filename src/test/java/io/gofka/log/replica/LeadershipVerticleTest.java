@@ -15,6 +15,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -27,7 +28,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.HashTreePMap;
@@ -38,7 +38,7 @@ class LeadershipVerticleTest {
   private static final long BROKER_EPOCH = 50;
   private static final UUID TOPIC = new UUID(0, 7);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private volatile ClusterImage image = ClusterImage.EMPTY;
   private final Map<Integer, Integer> epochsElsewhere = new ConcurrentHashMap<>();
@@ -56,11 +56,6 @@ class LeadershipVerticleTest {
                   asked.message().partitions().stream().map(any -> epoch).toList());
         });
     await(vertx.deployVerticle(new LeadershipVerticle(bus, new LogShards(2), BROKER_EPOCH)));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private <Q, R> void serve(Address<Q, R> address, Function<Q, Future<R>> handler)

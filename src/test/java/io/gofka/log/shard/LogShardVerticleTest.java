@@ -32,6 +32,7 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -83,7 +84,7 @@ class LogShardVerticleTest {
   }
 
   private void startVertx() {
-    vertx = Vertx.vertx();
+    vertx = TestVertx.create();
     bus = new Bus(vertx);
     await(
         vertx.deployVerticle(

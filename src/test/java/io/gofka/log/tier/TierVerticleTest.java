@@ -14,6 +14,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
@@ -30,14 +31,13 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TierVerticleTest {
   private static final UUID TOPIC = new UUID(1, 1);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final ManualClock clock = new ManualClock(0, 0);
   private final List<UpdateTiersCommand> commands = new CopyOnWriteArrayList<>();
@@ -73,11 +73,6 @@ class TierVerticleTest {
     vertx
         .deployVerticle(new TierVerticle(bus, 1, 0, new LogShards(1), bucket, clock, new Random(1)))
         .await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private Status status(MeasureTiers query) {

@@ -34,6 +34,7 @@ import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.NodeNames;
@@ -74,7 +75,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +84,7 @@ class ActiveControllerTest {
   private static final ControllerSettings SETTINGS =
       new ControllerSettings(Optional.empty(), 1_000, 2_000, 1_000_000, 0);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop client = new TestLoop(vertx);
   private final MemoryReplicatedLog log = new MemoryReplicatedLog(vertx, "n1");
@@ -100,11 +100,6 @@ class ActiveControllerTest {
     await(vertx.deployVerticle(new ForwardingVerticle(bus)));
     await(vertx.deployVerticle(controller));
     client.run(() -> bus.serve(CommandAddresses.PROBE_NODE, asked -> probe()));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<ProbeNode.Result> probe() {
@@ -651,7 +646,7 @@ class ActiveControllerTest {
 
   /** Starts one more controller, whose log says something before it is open. */
   private static void startAnother(Consumer<MemoryReplicatedLog> says) throws Exception {
-    Vertx vertx = Vertx.vertx();
+    Vertx vertx = TestVertx.create();
     try {
       Bus bus = new Bus(vertx);
       MemoryReplicatedLog log = new MemoryReplicatedLog(vertx, "n1");

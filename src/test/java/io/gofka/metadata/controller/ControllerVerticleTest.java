@@ -24,6 +24,7 @@ import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.shell.LoneLog;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
@@ -57,7 +58,7 @@ class ControllerVerticleTest {
 
   /** One process as far as metadata goes. */
   private final class Node {
-    final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = TestVertx.create();
     final Bus bus = new Bus(vertx);
     final TestLoop client = new TestLoop(vertx);
     private ClusterImage heard = ClusterImage.EMPTY;

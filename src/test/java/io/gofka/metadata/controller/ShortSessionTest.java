@@ -16,6 +16,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.support.Hang;
@@ -27,22 +28,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A controller whose brokers' sessions are not much longer than the time between its ticks. */
 class ShortSessionTest {
   private static final long SESSION_MS = 300;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop client = new TestLoop(vertx);
   private final MemoryReplicatedLog log = new MemoryReplicatedLog(vertx, "n1");
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
-  }
 
   private boolean fenced() throws Exception {
     return client

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.record.Images;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.platform.bus.Bus;
@@ -16,7 +17,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ImageVerticleTest {
@@ -26,16 +26,11 @@ class ImageVerticleTest {
   private static final ClusterImage AB = Images.withTopic(A, "b", 1, 1);
   private static final ClusterImage ABC = Images.withTopic(AB, "c", 1, 1);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final List<String> seen = new CopyOnWriteArrayList<>();
   private final RecordingVerticle verticle = new RecordingVerticle(bus);
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-  }
 
   @Test
   void changeThatOvertakesTheReplyIsPartOfTheFirstImage() throws Exception {

@@ -15,6 +15,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
@@ -25,14 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BeforeStopVerticleTest {
   private static final Answer WAIT = new Answer("broker 2 is about to stop");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final ManualClock clock = new ManualClock();
@@ -53,11 +53,6 @@ class BeforeStopVerticleTest {
             bus.serve(
                 ImageAddresses.METADATA_IMAGE,
                 query -> Future.succeededFuture(ClusterImage.EMPTY)));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<CommandResult<?>> answer(Object question) {

@@ -27,6 +27,7 @@ import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.Hang;
@@ -50,7 +51,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +63,7 @@ class BrokerLifecycleVerticleTest {
   private static final BrokerSecurity NO_LOGIN = new BrokerSecurity(false, Set.of());
 
   private volatile String clusterId = "";
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final Context context = vertx.getOrCreateContext();
   private final BlockingQueue<RegisterBroker> registrations = new LinkedBlockingQueue<>();
@@ -73,11 +73,6 @@ class BrokerLifecycleVerticleTest {
   void start() throws Exception {
     await(vertx.deployVerticle(new MetadataVerticle(bus)));
     serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status()));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private NodeStatus status() {

@@ -19,6 +19,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
@@ -33,7 +34,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +45,7 @@ class ForwardingVerticleTest {
   private static final Principal ALICE = new Principal("User", "alice");
   private static final long OFFSET = 7;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final HeldTimers timers = new HeldTimers(vertx);
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
@@ -62,11 +62,6 @@ class ForwardingVerticleTest {
               verticle.init(timers, context);
               return verticle.start();
             }));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<AllocateProducerIdsResponse> ask() throws Exception {

@@ -15,6 +15,7 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -277,7 +278,7 @@ class InternalTopicGrowthTest {
   void acceptedMovesAreNotRequestedAgainForTheSameImage() {
     brokers(1, 2);
     partition(1);
-    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
     Bus bus = new Bus(vertx);
     AtomicInteger requests = new AtomicInteger();
     var accepted = new CommandResult<>(new AlterPartitionReassignmentsResponse(), 2);

@@ -14,6 +14,7 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.MetadataRecord;
@@ -24,23 +25,17 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MetadataFollowerVerticleTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
 
   @BeforeEach
   void start() throws Exception {
     await(vertx.deployVerticle(new MetadataVerticle(bus)));
     await(vertx.deployVerticle(new MetadataFollowerVerticle(bus)));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   @Test

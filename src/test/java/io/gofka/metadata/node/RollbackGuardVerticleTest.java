@@ -14,6 +14,7 @@ import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.message.ClusterRecord;
@@ -82,7 +83,7 @@ class RollbackGuardVerticleTest {
   }
 
   private String run(MetadataFeed feed) throws Exception {
-    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
     try {
       Bus bus = new Bus(vertx);
       var guard = new RollbackGuardVerticle(bus, List.of(disk), identity);
@@ -151,7 +152,7 @@ class RollbackGuardVerticleTest {
 
   @Test
   void entryIsStoredWithoutATimerOrAStop() throws Exception {
-    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
     try {
       Bus bus = new Bus(vertx);
       HeldTimers timers = new HeldTimers(vertx);

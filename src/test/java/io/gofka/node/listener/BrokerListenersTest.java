@@ -16,6 +16,7 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.node.EventLoops;
 import io.gofka.node.Stages;
+import io.gofka.node.TestVertx;
 import io.gofka.node.login.SaslListeners;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -35,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class BrokerListenersTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final Listener FIRST = new Listener("PLAINTEXT", "127.0.0.1", 0);
 
-  private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
+  private final Vertx vertx = TestVertx.forTest(EventLoops.options(1));
   private final Bus bus = new Bus(vertx);
   private final BrokerConfig config =
       BrokerConfig.of(
@@ -66,11 +66,6 @@ class BrokerListenersTest {
                 new SaslListeners(
                     bus, new AuditLog((delayMs, action) -> {}), loop -> ClusterImage.EMPTY),
                 loop -> Future.succeededFuture(new ApiRegistry())));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   @Test

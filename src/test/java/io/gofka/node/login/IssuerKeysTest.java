@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Clock;
 import io.gofka.common.http.IssuerAnswer;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.Discovery;
 import io.gofka.platform.security.oauth.SigningKeys;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the keys of an issuer are fetched, and what a faulty issuer can cost. */
 class IssuerKeysTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final long LONG_MS = 3_600_000;
 
   private final TestIssuer issuer = new TestIssuer();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.common.tls.TestCertificates;
+import io.gofka.node.TestVertx;
 import io.gofka.node.config.ConfigMistakesException;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Listeners and clients talk to an issuer whose certificate is signed by a private CA. */
 @InCi
 class PrivateCaTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final String MODULE =
       "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
   private static final String JAAS =

@@ -22,6 +22,7 @@ import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.node.metrics.MetricsVerticle.Parts;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.watch.DiskAddresses;
@@ -40,14 +41,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class MetricsVerticleTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final MetricsVerticle verticle =
       new MetricsVerticle(bus, new HttpSettings("127.0.0.1", 0));
@@ -66,11 +66,6 @@ class MetricsVerticleTest {
                 Optional.empty(),
                 groups -> Future.succeededFuture(List.of()),
                 image -> Optional.empty())));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   /** One log shard that answers, in a node without listeners. */

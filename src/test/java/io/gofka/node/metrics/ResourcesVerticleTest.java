@@ -3,6 +3,7 @@ package io.gofka.node.metrics;
 import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.security.audit.AuditLog;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ResourcesVerticleTest {
   private static final Disks.Space SPACE = new Disks.Space(100, 40);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final Bus bus = new Bus(vertx);
   private final AuditLog audit = new AuditLog((delayMs, action) -> {}, line -> {});
   private final CountDownLatch testEnded = new CountDownLatch(1);

@@ -11,6 +11,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.internals.Deployments;
 import io.gofka.common.tls.LogLines;
+import io.gofka.node.TestVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,23 +23,17 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BusTest {
   private static final Address<String, Thread> WHO = new Address<>("test.who");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final Context owner = newLoop();
 
   private Context newLoop() {
     return ((VertxInternal) vertx).createEventLoopContext();
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private static <T> T on(Context context, Callable<Future<T>> action) throws Exception {
@@ -203,7 +198,7 @@ class BusTest {
   // A consumer group may take hours to rebalance.
   @Test
   void requestThatMayWaitLongOutlivesTheUsualTime() throws Exception {
-    Vertx another = Vertx.vertx();
+    Vertx another = TestVertx.create();
     try {
       Bus hasty = new Bus(another, 50);
       Address<Object, String> slow = new Address<>("test.slow");

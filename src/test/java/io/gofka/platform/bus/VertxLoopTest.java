@@ -5,20 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.common.Clock;
+import io.gofka.node.TestVertx;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class VertxLoopTest {
   private static final Pool BACKGROUND = Pool.background("removal", 1);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop thread = new TestLoop(vertx);
   private final CountDownLatch release = new CountDownLatch(1);
@@ -29,11 +29,6 @@ class VertxLoopTest {
     loop =
         thread.run(
             () -> Future.succeededFuture(new VertxLoop(Vertx.currentContext(), bus, Clock.SYSTEM)));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private Future<String> work(Pool pool, Callable<String> work) {

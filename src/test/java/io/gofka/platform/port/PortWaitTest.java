@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.TestVertx;
 import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -15,19 +16,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.ExecutionException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 @Needs(Need.LINUX)
 class PortWaitTest {
   private static final String HOST = "127.0.0.1";
 
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
-  }
+  private final Vertx vertx = TestVertx.forTest();
 
   private Throwable refusal(int port, long limitMs) {
     PortWait wait = new PortWait(vertx, HOST, port, limitMs);

@@ -2,6 +2,7 @@ package io.gofka.schema.rest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.node.TestVertx;
 import io.gofka.schema.Registry;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The form of a Protobuf map follows the client that the headers name. */
 class ClientTraitsTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
 
   /** Answers a lookup or a registration with the schema that it was given. */
   private static final Registry ECHO =

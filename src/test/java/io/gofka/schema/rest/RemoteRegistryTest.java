@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.TestVertx;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Against servers that answer as other registries do, or badly. */
 class RemoteRegistryTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final Schema TEXT = Schema.of(SchemaType.AVRO, "text", List.of());
 
   private final List<String> requests = new CopyOnWriteArrayList<>();

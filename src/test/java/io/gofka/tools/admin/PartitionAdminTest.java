@@ -10,25 +10,19 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.ScriptedNode;
 import io.gofka.client.connection.ScriptedNode.Asked;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
 import io.vertx.core.Vertx;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a question when the node that was asked goes away. */
 class PartitionAdminTest {
-  private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
+  private final Vertx vertx = TestVertx.forTest();
 
   private ScriptedNode node(ApiKey offered, Consumer<Asked> script) throws Exception {
     return new ScriptedNode(

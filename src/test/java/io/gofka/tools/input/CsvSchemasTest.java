@@ -8,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.TextFormat;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.ManualClock;
+import io.gofka.node.TestVertx;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.SchemasInMemory;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The schema gives cells their types. The formats' own libraries read the results. */
 class CsvSchemasTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final int ID_BYTES = 5;
   private static final String SHEET =
       """

@@ -13,6 +13,7 @@ import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedRecord;
 import io.gofka.common.ManualClock;
+import io.gofka.node.TestVertx;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaType;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code consume --json | produce --json}, and the same with {@code --csv}. */
 class RoundTripTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final HexFormat HEX = HexFormat.of();
   private static final String SUBJECT = "orders-value";
   private static final String NOT_SENT =

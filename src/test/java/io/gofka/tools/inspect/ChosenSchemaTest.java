@@ -11,6 +11,7 @@ import com.google.protobuf.FieldMask;
 import com.google.protobuf.Timestamp;
 import io.gofka.client.Header;
 import io.gofka.common.ManualClock;
+import io.gofka.node.TestVertx;
 import io.gofka.schema.Envelope;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Avro's and Protobuf's own libraries make the bytes. */
 class ChosenSchemaTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final String ORDER =
       json(
           "{'type':'record','name':'Order','fields':[{'name':'id','type':'long'},{'name':'city','type':'string'}]}");

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Codec;
 import io.gofka.common.Clock;
 import io.gofka.common.ManualClock;
+import io.gofka.node.TestVertx;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class RecordSchemasTest {
-  private static final Vertx VERTX = Vertx.vertx();
+  private static final Vertx VERTX = TestVertx.create();
   private static final String ORDER =
       "{\"type\":\"record\",\"name\":\"Order\",\"fields\":[{\"name\":\"amount\",\"type\":\"int\"}]}";
 

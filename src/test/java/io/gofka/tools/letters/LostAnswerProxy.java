@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.gofka.client.Gofka;
 import io.gofka.common.HostPort;
+import io.gofka.node.TestVertx;
 import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 final class LostAnswerProxy implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final NetClient net = vertx.createNetClient();
   private final Map<Integer, Integer> portsByBrokerPort = new ConcurrentHashMap<>();
   private final Promise<Runnable> withheld = Promise.promise();

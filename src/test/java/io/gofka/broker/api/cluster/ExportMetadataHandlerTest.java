@@ -19,6 +19,7 @@ import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.metadata.recovery.RecoveryFiles;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.quota.RequestQuota;
@@ -41,7 +42,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Who gets an export. The clients' addresses are only values; no connection is opened. */
@@ -67,14 +67,9 @@ class ExportMetadataHandlerTest {
         }
       };
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private BrokerConfig config = BrokerConfig.DEFAULTS;
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
-  }
 
   private static MetadataRecord mirror(Map<String, String> properties) {
     return ToRecord.mirror(

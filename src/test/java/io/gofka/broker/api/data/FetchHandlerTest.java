@@ -20,6 +20,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.FetchRequest;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +61,7 @@ class FetchHandlerTest {
           ClusterImage.EMPTY.topicsById().plus(TOPIC.id(), TOPIC),
           ClusterImage.EMPTY.configs());
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final TopicTraffic traffic = new TopicTraffic();
@@ -82,11 +82,6 @@ class FetchHandlerTest {
   @BeforeEach
   void serveShard() throws Exception {
     loop.run(() -> bus.serve(LogAddresses.LOG_READ.at(0), this::read));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   private Future<List<ReadResult>> read(ReadRecords read) {

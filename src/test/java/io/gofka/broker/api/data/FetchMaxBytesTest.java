@@ -14,6 +14,7 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadRecords.Source;
 import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.support.TestLoop;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,16 +36,11 @@ class FetchMaxBytesTest {
   private static final int SHARDS = 4;
   private static final int PARTITION_MAX_BYTES = 1_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final List<ByteBuf> buffers = new ArrayList<>();
   private int shardReads;
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
-  }
 
   @ParameterizedTest
   @CsvSource({

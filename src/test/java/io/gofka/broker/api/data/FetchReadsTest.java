@@ -15,6 +15,7 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.support.Hang;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Fetches over two shards, each on a loop of its own, that have a fixed number of bytes. */
@@ -35,7 +35,7 @@ class FetchReadsTest {
   private static final int MAX_BYTES = 1 << 20;
   private static final UUID TOPIC = new UUID(1, 1);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final AtomicInteger rounds = new AtomicInteger();
 
@@ -91,11 +91,6 @@ class FetchReadsTest {
               List.of(),
               Optional.empty()));
     }
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private List<ReadResult> fetch(int minBytes, int waitMs) throws Exception {

@@ -28,6 +28,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiMessage;
@@ -64,7 +65,6 @@ import java.util.function.Function;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -77,7 +77,7 @@ class ReplicatedPartitionsTest {
   private static final UUID TOPIC = new UUID(3, 3);
   private static final int READ_ELSEWHERE = 3;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final BrokerConfig config =
@@ -135,11 +135,6 @@ class ReplicatedPartitionsTest {
                                       deletion.partition(), ErrorCode.NONE, deletion.offset()))
                           .toList());
                 }));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   /** Racks: broker 1 in a, 2 and 3 in b, 4 in b and fenced, 5 in b and out of sync, 6 in c. */

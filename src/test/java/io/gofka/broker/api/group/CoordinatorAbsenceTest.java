@@ -15,6 +15,7 @@ import io.gofka.coordinator.group.message.FetchOffsets;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -31,21 +32,15 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What members hear while their coordinator is loaded or gone: only what they try again after. */
 class CoordinatorAbsenceTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final BrokerContext broker =
       new BrokerContext(
           vertx, bus, 1, new LogShards(1), () -> ClusterImage.EMPTY, () -> BrokerConfig.DEFAULTS);
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
-  }
 
   private <Q, R> void coordinatorFails(Address<Q, R> address, ErrorCode error) throws Exception {
     serve(address, asked -> Future.failedFuture(new ApiException(error, "the test says so")));

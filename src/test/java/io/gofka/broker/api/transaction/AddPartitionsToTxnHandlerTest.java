@@ -15,6 +15,7 @@ import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AddPartitionsToTxnRequest;
@@ -25,7 +26,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +39,7 @@ class AddPartitionsToTxnHandlerTest {
           Images.with(ClusterImage.EMPTY, ShardFixture.topic("local", 1)),
           ShardFixture.topic("mirrored", 1));
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
 
@@ -50,11 +50,6 @@ class AddPartitionsToTxnHandlerTest {
             bus.serve(
                 TransactionAddresses.TRANSACTION_PARTITIONS,
                 asked -> Future.succeededFuture(asked.forAll(ErrorCode.NONE))));
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   private List<Short> addBoth(State state, long producerId) throws Exception {

@@ -6,12 +6,12 @@ import io.gofka.cluster.rpc.Limits;
 import io.gofka.cluster.rpc.TalkingNode;
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
+import io.gofka.node.TestVertx;
 import io.gofka.support.Hang;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Http2Settings;
@@ -97,7 +97,7 @@ final class HandedOverStream implements AutoCloseable {
     this.transport = transport;
     vertx =
         (VertxInternal)
-            Vertx.vertx(
+            TestVertx.create(
                 new VertxOptions()
                     .setEventLoopPoolSize(3)
                     .setPreferNativeTransport(transport != Transport.NIO));

@@ -20,6 +20,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
@@ -36,24 +37,18 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The way of dead letters to their topic, whose partition 0 is here and 1 on another broker. */
 class DeadLetterVerticleTest {
   private static final String TOPIC = "dlq.jobs";
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Vertx vertx = TestVertx.forTest(new VertxOptions().setEventLoopPoolSize(1));
   private final Bus bus = new Bus(vertx);
   private final List<String> appended = new CopyOnWriteArrayList<>();
   private volatile ClusterImage image = ClusterImage.EMPTY;
   private volatile ErrorCode appendError = ErrorCode.NONE;
   private volatile int mostRecordsInABatch = Integer.MAX_VALUE;
-
-  @AfterEach
-  void stop() throws Exception {
-    get(vertx.close());
-  }
 
   @Test
   void missingTopicIsLoggedOnceWithItsRemedy() throws Exception {

@@ -15,6 +15,7 @@ import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.coordinator.share.state.ShareStateAddresses;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
@@ -25,7 +26,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class SharePartitionsVerticleTest {
   private static final int LONG_WAIT_MS = 200_000;
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Vertx vertx = TestVertx.forTest(new VertxOptions().setEventLoopPoolSize(1));
   private final Bus bus = new Bus(vertx);
   private final ShareWorld world = new ShareWorld();
   private String deployment;
@@ -65,11 +65,6 @@ class SharePartitionsVerticleTest {
                     Clock.SYSTEM,
                     new SharePartitionCount())));
     assertEquals(List.of(new AcquireRecords.Range(0, 1, 1)), acquired(acquire(1, LONG_WAIT_MS)));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    get(vertx.close());
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class OwnLagsShellTest {
   private static final TopicImage ORDERS =
       new TopicImage(new UUID(1, 1), "orders", List.of(ledBy(1), ledBy(2)));
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
   private final TestCluster cluster = new TestCluster();
@@ -61,11 +61,6 @@ class OwnLagsShellTest {
     cluster.image = Images.with(brokers, ORDERS);
     cluster.nowMs = START_MS;
     loop.run(() -> bus.serve(GroupAddresses.END_OFFSETS, asked -> ends(asked.partitions())));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    TestLoop.await(vertx.close());
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -33,7 +34,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class LogCleanerVerticleTest {
   private static final int BROKER = 1;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final Context context = vertx.getOrCreateContext();
   private final LogShards shards = new LogShards(2);
@@ -76,11 +76,6 @@ class LogCleanerVerticleTest {
           }
           return true;
         });
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private <T> T onContext(Callable<T> action) throws Exception {

@@ -19,6 +19,7 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -27,14 +28,13 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RemoteReadsVerticleTest {
   private static final byte[] NO_PRODUCERS = new ProducerState(new ProducerMemory(0)).encode();
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final MemoryBucket bucket = new MemoryBucket();
 
@@ -51,11 +51,6 @@ class RemoteReadsVerticleTest {
                     asked -> Future.succeededFuture(ClusterImage.EMPTY)))
         .await();
     vertx.deployVerticle(new RemoteReadsVerticle(bus, 1, config, bucket, Clock.SYSTEM)).await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private static ObjectKey key(int generation, Kind kind) {

@@ -22,6 +22,7 @@ import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TiersImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
@@ -36,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +55,7 @@ class RestoreSourcesTest {
       new Manifest.Topic("clicks", 2, 1, Map.of("retention.ms", "-1"));
   private static final DeleteDelay DELAY = new DeleteDelay(60_000);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final MemoryBucket bucket = new MemoryBucket(() -> 0);
   private final Uploader original = new Uploader(1);
@@ -144,11 +144,6 @@ class RestoreSourcesTest {
   @BeforeEach
   void start() {
     vertx.deployVerticle(new RestoreVerticle(bus, bucket, Clock.SYSTEM)).await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private RestoreQuery query(Optional<String> history) {

@@ -19,6 +19,7 @@ import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TiersImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.bus.Bus;
@@ -36,7 +37,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -60,7 +60,7 @@ class RestoreVerticleTest {
   private int timeoutMs = 30_000;
   private TiersImage tiers = TiersImage.EMPTY;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final MemoryBucket bucket =
       new MemoryBucket(timestampMs::getAndIncrement) {
@@ -87,11 +87,6 @@ class RestoreVerticleTest {
           }
         };
     vertx.deployVerticle(new RestoreVerticle(bus, bucket, clock)).await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private static ObjectKey key(String folder, int partition, int generation, Kind kind) {

@@ -20,6 +20,7 @@ import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.metadata.raft.storage.IdentityFile;
 import io.gofka.metadata.raft.storage.PromiseFile;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.Disk;
@@ -27,7 +28,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +56,9 @@ class DiscoveredFormationVerticleTest {
   private final Map<HostPort, Node> nodes = new ConcurrentHashMap<>();
 
   private final class Node {
-    final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = TestVertx.create();
     final Bus bus = new Bus(vertx);
-    final Context loop = ((VertxInternal) vertx).createEventLoopContext();
+    final Context loop;
     final HostPort place;
     final Path path;
     final Disk disk;
@@ -89,7 +89,7 @@ class DiscoveredFormationVerticleTest {
                   OptionalInt.of(3),
                   Optional.empty()),
               metadata.identity());
-      formation.init(vertx, loop);
+      loop = TestVertx.deploy(vertx, formation);
       onLoop(
           () ->
               bus.serve(
@@ -104,8 +104,8 @@ class DiscoveredFormationVerticleTest {
                   .compose(
                       served ->
                           bus.listen(
-                              RaftAddresses.METADATA_LOG_BROKEN, log -> broken.complete(log.why())))
-                  .compose(served -> formation.start().mapEmpty()));
+                              RaftAddresses.METADATA_LOG_BROKEN,
+                              log -> broken.complete(log.why()))));
       nodes.put(place, this);
     }
 

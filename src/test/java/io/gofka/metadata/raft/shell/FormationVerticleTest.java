@@ -11,13 +11,13 @@ import io.gofka.common.Role;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.storage.IdentityFile;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,11 +35,11 @@ class FormationVerticleTest {
 
   @TempDir Path directory;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
-  private final Context loop = ((VertxInternal) vertx).createEventLoopContext();
   private FileMetadataDirectory metadata;
   private FormationVerticle formation;
+  private Context loop;
 
   @BeforeEach
   void startABroker() throws Exception {
@@ -52,13 +51,7 @@ class FormationVerticleTest {
             new FormationVerticle.Start(
                 "n1", new UUID(7, 7), Set.of(Role.BROKER), HERE, Collections.emptySortedMap()),
             metadata.identity());
-    formation.init(vertx, loop);
-    onLoop(() -> formation.start().mapEmpty());
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
+    loop = TestVertx.deploy(vertx, formation);
   }
 
   private <T> T onLoop(Supplier<Future<T>> action) throws Exception {

@@ -14,19 +14,18 @@ import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,13 +39,13 @@ class NamesakeTest {
 
   @TempDir Path directory;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
-  private final Context loop = ((VertxInternal) vertx).createEventLoopContext();
   private final Promise<ReplicatedLog.LogBroken> ended = Promise.promise();
   private final Promise<Void> asked = Promise.promise();
   private volatile Future<NodeStatus> inItsPlace;
   private FormationVerticle formation;
+  private Context loop;
 
   @BeforeEach
   void startAController() throws Exception {
@@ -62,13 +61,12 @@ class NamesakeTest {
                 HERE,
                 new TreeMap<>(Map.of("n1", HERE, "n2", OF_PEER))),
             metadata.identity());
-    formation.init(vertx, loop);
+    loop = TestVertx.deploy(vertx, formation);
     onLoop(
         () ->
             bus.serve(RaftAddresses.HELLO, this::answer)
                 .compose(
                     served -> bus.listen(RaftAddresses.METADATA_LOG_BROKEN, ended::tryComplete)));
-    onLoop(() -> formation.start().mapEmpty());
   }
 
   private Future<NodeStatus> answer(Hello hello) {
@@ -92,11 +90,6 @@ class NamesakeTest {
         directories,
         new TreeMap<>(Map.of("n1", ITS_PLACE, "n2", OF_PEER)),
         "n2");
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   private <T> T onLoop(Supplier<Future<T>> action) throws Exception {

@@ -12,6 +12,7 @@ import io.gofka.metadata.raft.core.RaftEnvelope;
 import io.gofka.metadata.raft.core.RaftSend;
 import io.gofka.metadata.raft.core.RaftSettings;
 import io.gofka.metadata.raft.storage.RaftStorage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
@@ -76,7 +77,7 @@ final class ShellNode implements ReplicatedLog.Listener {
   final RaftShell shell;
   final List<Object> events = new ArrayList<>();
   private final Network network;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.create();
   private final Context loop = ((VertxInternal) vertx).createEventLoopContext();
   private final Bus bus = new Bus(vertx);
   private final Map<Object, Promise<Void>> awaited = new ConcurrentHashMap<>();

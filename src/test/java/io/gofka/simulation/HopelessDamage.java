@@ -106,6 +106,11 @@ final class HopelessDamage {
                     new GiveUpRecords(partition(), List.of()), lost -> confirm(leader, lost)));
   }
 
+  /**
+   * Excuses a leader that has lost both a transaction's marker and its index of aborted
+   * transactions: only another replica can know the outcome, so the leader refuses to give records
+   * up.
+   */
   private boolean asksForAnotherLeader() {
     return shardOf(state().leader()).stream()
         .flatMap(leader -> leader.damage().damage().stream())

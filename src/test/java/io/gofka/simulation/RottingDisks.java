@@ -332,7 +332,10 @@ final class RottingDisks {
             it -> it.start() <= place.position && place.position < it.start() + it.sizeInBytes());
   }
 
-  /** A bad sector or header in a committed batch also costs the batches after it. */
+  /**
+   * Excuses a bad sector or header in a committed batch that also hides later, uncommitted batches
+   * which only the elected leader has: no replica can supply those batches.
+   */
   private boolean hidesOnlyCopy(Rotten place) {
     long committedEnd = workload.committedEnd(place.partition);
     return onlyCopiesBeside(place)

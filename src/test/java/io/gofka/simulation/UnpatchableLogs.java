@@ -35,6 +35,11 @@ final class UnpatchableLogs {
     this.rot = rot;
   }
 
+  /**
+   * Excuses a partition without a leader only if a damaged log can't open by any patch: its broker
+   * may have lost writes, no other replica has the damaged batches, or nothing proves that a copy
+   * is from the same history.
+   */
   void electWithout() {
     Map<TopicIdPartition, List<Integer>> unopened = new TreeMap<>();
     for (SimulatedBroker broker : workload.brokers()) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * compacted, leaders and coordinators change, and the command is killed. The judge is the result
  * that each program would reach after the restore of a point.
  */
-class MomentSimulationTest {
+public class MomentSimulationTest {
   private static final Seeds SEEDS = Seeds.of(4, 60, 5);
   private static final int ROUNDS = 8;
 
@@ -60,6 +60,11 @@ class MomentSimulationTest {
       assertEquals(EnumSet.allOf(Situation.class), reached);
       assertTrue(pointsWithoutGuarantee * 5 < points, pointsWithoutGuarantee + " of " + points);
     }
+  }
+
+  /** Throws what the seed finds. */
+  public static void run(long seed) {
+    new MomentSimulationTest().new Run(seed).run();
   }
 
   private final class Run {

@@ -96,7 +96,10 @@ class OddThingsTest {
   void planAfterNarrowRoundsNamesWhatIsMissingAndThePointThatHasIt() {
     String at = "use --at " + Instant.ofEpochMilli(round().timestampMs()) + ".";
     cluster.selection = BackupFixture.selection(SimulatedCluster.ID, "plain", "workers");
-    IntStream.range(0, 3).forEach(any -> assertTrue(round().isComplete()));
+    cluster.pass(1_000);
+    assertTrue(
+        fixture.round().point().warnings().get(0).contains("leaves out topics lossy, table"));
+    IntStream.range(0, 2).forEach(any -> assertTrue(round().isComplete()));
 
     List<String> lacks = notes().stream().filter(it -> it.startsWith("This point lacks")).toList();
     assertEquals(

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *       counts it in a changelog.
  *   <li>Two sources write numbered lines and keep their positions in a topic: the source "exact"
  *       with transactions, and the source "plain" without.
- *   <li>A transfer writes a debit and a credit to two partitions.
+ *   <li>Two producers write transfers: a debit and a credit, to two partitions.
  *   <li>The share group "workers" works through the orders, and writes a receipt for each order.
  * </ul>
  */
@@ -115,7 +115,12 @@ final class SimulatedPrograms {
         .forEach(it -> cluster.addPartition(it.topic()));
     cluster.startOffsets.put(ORDERS, new GroupView.Offset(0, ""));
     List<Supplier<Optional<Work>>> all =
-        List.of(this::repartition, this::count, this::exactLine, SimulatedPrograms::transfer);
+        List.of(
+            this::repartition,
+            this::count,
+            this::exactLine,
+            SimulatedPrograms::transfer,
+            SimulatedPrograms::transfer);
     all.forEach(next -> producers.add(new Producer(100L + producers.size(), next)));
     cluster.coordinators.finishMarkers = this::finishMarkers;
   }

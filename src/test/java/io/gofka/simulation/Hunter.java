@@ -1,5 +1,7 @@
 package io.gofka.simulation;
 
+import io.gofka.backup.MomentMutants;
+import io.gofka.backup.MomentSimulationTest;
 import io.gofka.log.tier.owner.CopiesSimulationTest;
 import io.gofka.log.tier.owner.OwnerMutants;
 import io.gofka.simulation.balancing.BalancingMutants;
@@ -31,7 +33,8 @@ public enum Hunter implements LongConsumer {
   TRANSACTIONS,
   LOST_EPOCHS,
   ALL_GROUPS,
-  BALANCING;
+  BALANCING,
+  BACKUPS;
 
   List<Mutant> mutants() {
     return switch (this) {
@@ -56,6 +59,7 @@ public enum Hunter implements LongConsumer {
       case LOST_EPOCHS -> TransactionMutants.LOST_EPOCHS;
       case ALL_GROUPS -> AllGroupsMutants.all();
       case BALANCING -> BalancingMutants.all();
+      case BACKUPS -> MomentMutants.all();
     };
   }
 
@@ -90,6 +94,7 @@ public enum Hunter implements LongConsumer {
       }
       case ALL_GROUPS -> AllGroupsSimulation.run(seed, false).check();
       case BALANCING -> BalancingSimulation.run(seed);
+      case BACKUPS -> MomentSimulationTest.run(seed);
     }
   }
 
@@ -112,6 +117,7 @@ public enum Hunter implements LongConsumer {
       case STREAMS -> Set.of("simulation", "streams");
       case RAFT, KILL_POINTS, METADATA, FORMATION -> Set.of("simulation", "metadata");
       case BALANCING -> Set.of("simulation", "metadata", "tools.balance", "balancing");
+      case BACKUPS -> Set.of("simulation", "backup");
       case BUCKET_OWNERS -> Set.of("simulation", "metadata", "log", "node.recovery");
       default -> Set.of("simulation", "metadata", "log", "coordinator", "broker", "mirror");
     };

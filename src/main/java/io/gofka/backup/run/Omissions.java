@@ -3,7 +3,11 @@ package io.gofka.backup.run;
 import io.gofka.backup.format.LeftOut;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedTopic;
 import io.gofka.mirror.plan.MirrorSelection;
+import io.gofka.tools.doctor.Words;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,5 +33,19 @@ final class Omissions {
     topics.values().retainAll(times);
     groups.values().retainAll(times);
     return new LeftOut(topics, groups);
+  }
+
+  /** For the first round that leaves out topics of the point before. */
+  static Optional<String> warning(Point point, MirrorSelection selection) {
+    List<String> dropped =
+        point.topics().stream()
+            .map(SavedTopic::name)
+            .filter(it -> !selection.hasTopic(it))
+            .toList();
+    return dropped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Unlike the round before, this round leaves out %s. Their records leave the backup when the earlier points expire."
+                .formatted(Words.named("topic", dropped)));
   }
 }

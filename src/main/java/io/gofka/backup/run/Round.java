@@ -313,6 +313,7 @@ public final class Round {
       }
     }
     var selection = new MirrorSelection(options.selection());
+    previous.flatMap(it -> Omissions.warning(it.point, selection)).ifPresent(this::warn);
     return previous
         .map(it -> Omissions.after(it.name, it.point, selection, present.names()))
         .orElse(LeftOut.NOTHING);

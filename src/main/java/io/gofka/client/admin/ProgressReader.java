@@ -3,6 +3,7 @@ package io.gofka.client.admin;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Remedy;
 import io.gofka.common.ApiException;
 import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
 import io.vertx.core.Future;
@@ -14,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads the offsets of groups of any type. */
 public final class ProgressReader {
@@ -93,7 +95,10 @@ public final class ProgressReader {
       BiPredicate<Integer, Throwable> skips) {
     return groups
         .<Listed>fromAllCoordinators(
-            wanted, (brokerId, listed) -> of(brokerId, listed, stable), onRefused, skips)
+            wanted,
+            (brokerId, listed) -> readable(brokerId, listed, stable, onRefused),
+            onRefused,
+            skips)
         .map(
             all ->
                 all.stream()
@@ -102,6 +107,32 @@ public final class ProgressReader {
                             new GroupWithOffsets(
                                 it.group, it.progress.offsets(), it.progress.metadata()))
                     .toList());
+  }
+
+  /** One group's lasting error fails its whole request, so the groups are halved to find it. */
+  private Future<List<Listed>> readable(
+      int brokerId,
+      List<GroupDetails> listed,
+      boolean stable,
+      BiConsumer<String, ApiException> onRefused) {
+    return of(brokerId, listed, stable)
+        .recover(
+            cause -> {
+              if (!(cause instanceof ApiException refusal)
+                  || Remedy.of(refusal.errorCode()).isTemporary()) {
+                return Future.failedFuture(cause);
+              }
+              if (listed.size() == 1) {
+                onRefused.accept(listed.get(0).name(), refusal);
+                return Future.succeededFuture(List.of());
+              }
+              int half = listed.size() / 2;
+              return readable(brokerId, listed.subList(0, half), stable, onRefused)
+                  .compose(
+                      first ->
+                          readable(brokerId, listed.subList(half, listed.size()), stable, onRefused)
+                              .map(rest -> Stream.concat(first.stream(), rest.stream()).toList()));
+            });
   }
 
   /** Of groups that this broker coordinates. Asks once. */

@@ -43,6 +43,7 @@ class ScriptedSourceTest {
   private final TwoClusters both = new TwoClusters("scripted");
   private final Queue<Supplier<ListGroupsResponse>> listsOfSecond = new ConcurrentLinkedQueue<>();
   private volatile ErrorCode ofSecond = ErrorCode.NONE;
+  private volatile ErrorCode ofSecondsOffsets = ErrorCode.NONE;
   private ScriptedCluster nodes;
   private Gofka source;
 
@@ -74,7 +75,12 @@ class ScriptedSourceTest {
           new DescribeGroupsResponse()
               .groups(List.of(new DescribedGroup().groupId(group).groupState("Empty")));
       case OFFSET_FETCH ->
-          new OffsetFetchResponse().groups(List.of(new OffsetFetchResponseGroup().groupId(group)));
+          new OffsetFetchResponse()
+              .groups(
+                  List.of(
+                      new OffsetFetchResponseGroup()
+                          .groupId(group)
+                          .errorCode((nodeId == 2 ? ofSecondsOffsets : ErrorCode.NONE).code())));
       case DESCRIBE_CONFIGS -> settingsOfANewTopic();
       default -> null;
     };
@@ -124,6 +130,14 @@ class ScriptedSourceTest {
         both.plan(read()).problems().stream().map(MirrorPlan.Problem::message).toList());
     both.select(both.mirror().topics(), "__connect.*|_confluent.*", ".*", false);
     assertEquals(List.of(), both.plan(read()).problems());
+  }
+
+  @Test
+  void groupWhoseOffsetsAreRefusedIsNamedAndItsCoordinatorHasNotFailed() {
+    ofSecondsOffsets = ErrorCode.GROUP_AUTHORIZATION_FAILED;
+    var groups = read().value().orElseThrow().groups();
+    assertEquals("", groups.failure());
+    assertEquals("GROUP_AUTHORIZATION_FAILED", groups.value().orElseThrow().get("g2").failure());
   }
 
   @Test

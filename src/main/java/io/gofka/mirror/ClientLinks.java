@@ -1,5 +1,6 @@
 package io.gofka.mirror;
 
+import io.gofka.client.ConfigResource;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
@@ -60,6 +61,11 @@ final class ClientLinks implements MirrorLinks {
   }
 
   @Override
+  public Uni<Listing<Map<String, GroupView>>> localShareGroups(MirrorImage mirror) {
+    return new SourceReader(source, mirror).localShareGroups(own);
+  }
+
+  @Override
   public Uni<DescribedMirror> localProgress(String mirror) {
     return own.mirrors().progress(mirror);
   }
@@ -77,6 +83,17 @@ final class ClientLinks implements MirrorLinks {
   @Override
   public Uni<Void> commit(Step.CommitOffsets step) {
     return own.groups().commitOffsets(step.request());
+  }
+
+  @Override
+  public Uni<Void> setStartOffsets(Step.SetStartOffsets step) {
+    return own.groups().setStartOffsets(step.group(), step.topic(), step.offsets());
+  }
+
+  @Override
+  public Uni<Void> setGroupSetting(Step.SetGroupSetting step) {
+    return own.settings()
+        .alter(ConfigResource.group(step.group()), Map.of(step.name(), step.value()), List.of());
   }
 
   @Override

@@ -44,6 +44,8 @@ public interface MirrorLinks {
 
   Uni<Listing<Map<String, GroupView>>> localGroups(MirrorImage mirror);
 
+  Uni<Listing<Map<String, GroupView>>> localShareGroups(MirrorImage mirror);
+
   /** What this cluster's brokers report. Fails only if no broker answers. */
   Uni<DescribedMirror> localProgress(String mirror);
 
@@ -52,6 +54,10 @@ public interface MirrorLinks {
   Uni<Void> deleteAcls(List<Acl> acls);
 
   Uni<Void> commit(Step.CommitOffsets step);
+
+  Uni<Void> setStartOffsets(Step.SetStartOffsets step);
+
+  Uni<Void> setGroupSetting(Step.SetGroupSetting step);
 
   Future<Void> close();
 }

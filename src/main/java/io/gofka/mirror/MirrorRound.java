@@ -61,11 +61,21 @@ record MirrorRound(String name, BrokerContext broker, Loop loop, MirrorLinks lin
   Future<Result> run(ClusterImage image, Purpose purpose) {
     // In this order, as LocalView requires.
     return Future.succeededFuture()
-        .compose(begun -> future(links.localGroups(mirror(image))))
+        .compose(begun -> future(localGroups(mirror(image))))
         .compose(
             groups ->
                 future(links.readSource(mirror(image), image, purpose == Purpose.PROMOTE))
                     .compose(there -> finish(image, groups, there, purpose)));
+  }
+
+  private record LocalGroups(
+      Listing<Map<String, GroupView>> committing, Listing<Map<String, GroupView>> sharing) {}
+
+  private Uni<LocalGroups> localGroups(MirrorImage mirror) {
+    return Uni.combine()
+        .all()
+        .unis(links.localGroups(mirror), links.localShareGroups(mirror))
+        .with(LocalGroups::new);
   }
 
   /** A comparison of large clusters would block the event loop. */
@@ -80,13 +90,17 @@ record MirrorRound(String name, BrokerContext broker, Loop loop, MirrorLinks lin
   }
 
   private Future<Result> finish(
-      ClusterImage image,
-      Listing<Map<String, GroupView>> groups,
-      Listing<SourceView> there,
-      Purpose purpose) {
+      ClusterImage image, LocalGroups groups, Listing<SourceView> there, Purpose purpose) {
     long timestampMs = loop.timestampMs();
     return future(links.localProgress(name))
-        .map(it -> new LocalView(image, broker.config().get(), progress(it, timestampMs), groups))
+        .map(
+            it ->
+                new LocalView(
+                    image,
+                    broker.config().get(),
+                    progress(it, timestampMs),
+                    groups.committing,
+                    groups.sharing))
         .compose(local -> compare(there, local, timestampMs, purpose));
   }
 

@@ -6,6 +6,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
@@ -18,8 +19,11 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -39,7 +43,9 @@ final class PlanSteps {
   private final MirrorLinks links;
   private final MirrorPlan plan;
   private final List<Problem> failures = new ArrayList<>();
-  private int committed;
+
+  /** The steps for the offsets of groups that haven't succeeded yet, by group. */
+  private final Map<String, Integer> openByGroup = new HashMap<>();
 
   PlanSteps(String mirror, BrokerContext broker, Clock clock, MirrorLinks links, MirrorPlan plan) {
     this.mirror = mirror;
@@ -47,6 +53,13 @@ final class PlanSteps {
     this.clock = clock;
     this.links = links;
     this.plan = plan;
+    for (Step step : plan.steps()) {
+      if (step instanceof Step.CommitOffsets commit) {
+        openByGroup.merge(commit.group(), 1, Integer::sum);
+      } else if (step instanceof Step.SetStartOffsets set) {
+        openByGroup.merge(set.group(), 1, Integer::sum);
+      }
+    }
   }
 
   /** Completes with the failures. ACLs come first, so that they protect a new topic at once. */
@@ -56,14 +69,12 @@ final class PlanSteps {
     for (UpdateMirrorCommand command : TopicUpdates.of(mirror, plan, timestampMs)) {
       done = done.compose(before -> send(command));
     }
-    return done.compose(before -> MirrorRound.future(commitAll())).map(failures);
+    return done.compose(before -> MirrorRound.future(changeGroups())).map(failures);
   }
 
   /** As in the plan, less those whose commits were not made. */
   OptionalInt copiedGroups() {
-    int missing =
-        (int) plan.steps().stream().filter(Step.CommitOffsets.class::isInstance).count()
-            - committed;
+    int missing = (int) openByGroup.values().stream().filter(open -> open > 0).count();
     return plan.copiedGroups().stream().map(planned -> planned - missing).findAny();
   }
 
@@ -117,27 +128,58 @@ final class PlanSteps {
         .ignoreAsUni();
   }
 
-  private Uni<Void> commitAll() {
+  private Uni<Void> changeGroups() {
     long deadlineMs = clock.nowMs() + MAX_COMMITTING_MS;
-    return steps(Step.CommitOffsets.class)
+    return Multi.createFrom()
+        .iterable(plan.steps())
         .filter(step -> clock.nowMs() < deadlineMs && !isOutdated())
         .onItem()
-        .transformToUni(
-            step ->
-                links
-                    .commit(step)
-                    .invoke(() -> committed++)
-                    .onFailure()
-                    .invoke(cause -> onRefused(step, cause))
-                    .onFailure()
-                    .recoverWithNull())
+        .transformToUni(step -> changeGroup(step).onFailure().recoverWithNull())
         .merge(MAX_COMMITS_IN_FLIGHT)
         .onItem()
         .ignoreAsUni();
   }
 
+  /** Does nothing for a step that changes no group. */
+  private Uni<Void> changeGroup(Step step) {
+    if (step instanceof Step.CommitOffsets commit) {
+      return links
+          .commit(commit)
+          .invoke(() -> openByGroup.merge(commit.group(), -1, Integer::sum))
+          .onFailure()
+          .invoke(cause -> onRefused(commit, cause));
+    } else if (step instanceof Step.SetStartOffsets set && isCopying(set.topicId())) {
+      return links
+          .setStartOffsets(set)
+          .invoke(() -> openByGroup.merge(set.group(), -1, Integer::sum))
+          .onFailure(cause -> !code(cause).equals(ErrorCode.NON_EMPTY_GROUP.toString()))
+          .invoke(
+              cause ->
+                  fail("", "The start offsets of share group " + set.group(), cause.getMessage()));
+    } else if (step instanceof Step.SetGroupSetting set) {
+      return links.setGroupSetting(set).onFailure().invoke(cause -> onRefused(set, cause));
+    }
+    return Uni.createFrom().voidItem();
+  }
+
+  private boolean isCopying(UUID topicId) {
+    var topic = broker.image().get().mirrors().topic(topicId);
+    return topic.filter(it -> it.state() == MirroredTopicImage.State.COPYING).isPresent();
+  }
+
+  private static String code(Throwable cause) {
+    return cause instanceof GofkaException refused ? refused.code().orElse("") : "";
+  }
+
+  private void onRefused(Step.SetGroupSetting step, Throwable cause) {
+    String message =
+        "Share group %s doesn't get the source's %s=%s: %s"
+            .formatted(step.group(), step.name(), step.value(), cause.getMessage());
+    failures.add(new Problem(Kind.GROUP_SETTINGS_OMITTED, "", message));
+  }
+
   private void onRefused(Step.CommitOffsets step, Throwable cause) {
-    String code = cause instanceof GofkaException refused ? refused.code().orElse("") : "";
+    String code = code(cause);
     if (code.equals(ErrorCode.GROUP_ID_NOT_FOUND.toString())) {
       String message =
           "Group %s is a share group here, which takes no offsets. Delete it, or leave it out with --groups."

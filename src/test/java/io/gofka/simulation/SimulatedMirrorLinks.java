@@ -83,6 +83,11 @@ final class SimulatedMirrorLinks implements MirrorLinks, MirrorLinks.Connector {
   }
 
   @Override
+  public Uni<Listing<Map<String, GroupView>>> localShareGroups(MirrorImage mirror) {
+    return Uni.createFrom().item(Listing.of(Map.of()));
+  }
+
+  @Override
   public Uni<DescribedMirror> localProgress(String mirror) {
     var request = new DescribeMirrorsRequest().name(mirror);
     List<DescribeMirrorsResponse> answers = new ArrayList<>();
@@ -117,6 +122,16 @@ final class SimulatedMirrorLinks implements MirrorLinks, MirrorLinks.Connector {
   @Override
   public Uni<Void> commit(Step.CommitOffsets step) {
     return uni(send(step).mapEmpty());
+  }
+
+  @Override
+  public Uni<Void> setStartOffsets(Step.SetStartOffsets step) {
+    throw new Violation("the source has no share group", step.toString());
+  }
+
+  @Override
+  public Uni<Void> setGroupSetting(Step.SetGroupSetting step) {
+    throw new Violation("the source has no share group", step.toString());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gofka.cli.mirror;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.mirror.PromotionRisks.Risk;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
@@ -63,6 +64,13 @@ final class PromoteMirror implements Callable<Integer> {
 
   /** Kafka Streams and static members stay in their groups when they stop, by default for 45 s. */
   private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(90);
+
+  /** The problems of the mirror that are shown, although they hold up no promotion. */
+  private static final Set<String> NOTED =
+      Set.of(MirrorPlan.Kind.TOPICS_LEFT_OUT.name(), MirrorPlan.Kind.GROUP_SETTINGS_OMITTED.name());
+
+  /** Of each kind of risk, the text has so many. */
+  private static final int MAX_RISKS_SHOWN = 10;
 
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;
@@ -161,14 +169,15 @@ final class PromoteMirror implements Callable<Integer> {
 
   /**
    * Names the topics that the mirror doesn't copy, or this command doesn't promote, by default.
-   * Then gives the {@link PromotionWarnings}.
+   * Then gives the {@link PromotionWarnings} and the {@link PromotionRisks}.
    */
   private void printNotes(Collection<String> promoted) {
+    long askedAtMs = Clock.SYSTEM.timestampMs();
     DescribedMirror mirror = mirror();
     List<String> notes = new ArrayList<>();
     Stream.ofNullable(mirror.lastRound())
         .flatMap(round -> round.problems().stream())
-        .filter(it -> it.kind().equals(MirrorPlan.Kind.TOPICS_LEFT_OUT.name()))
+        .filter(it -> NOTED.contains(it.kind()))
         .forEach(it -> notes.add(it.message()));
     List<String> metrics =
         mirror.topics().stream()
@@ -195,6 +204,31 @@ final class PromoteMirror implements Callable<Integer> {
     }
     json.put("notes", new JsonArray(notes));
     notes.forEach(note -> say(Printable.of(note)));
+    var reader = new RiskReader(tools, connection.timeout(), mirror, askedAtMs, promoted, staying);
+    printRisks(force ? reader.ofForced() : reader.ofPlanned());
+  }
+
+  private void printRisks(List<Risk> risks) {
+    JsonArray all = new JsonArray();
+    Map<PromotionRisks.Kind, List<Risk>> byKind = new TreeMap<>();
+    for (Risk risk : risks) {
+      byKind.computeIfAbsent(risk.kind(), kind -> new ArrayList<>()).add(risk);
+      all.add(
+          new JsonObject()
+              .put("kind", risk.kind().name())
+              .put("group", risk.group().isEmpty() ? null : risk.group())
+              .put("topics", new JsonArray(risk.topics()))
+              .put("message", risk.message()));
+    }
+    json.put("risks", all);
+    for (List<Risk> some : byKind.values()) {
+      some.stream().limit(MAX_RISKS_SHOWN).forEach(risk -> say(Printable.of(risk.message())));
+      if (some.size() > MAX_RISKS_SHOWN) {
+        say(
+            "The same holds for %s; --dry-run --json lists all."
+                .formatted(Counts.of(some.size() - MAX_RISKS_SHOWN, "more group")));
+      }
+    }
   }
 
   /** The text has one line for each group. */

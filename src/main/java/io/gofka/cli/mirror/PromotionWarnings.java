@@ -48,7 +48,7 @@ final class PromotionWarnings {
                 .formatted(names(locked)));
   }
 
-  private static String names(Collection<String> topics) {
+  static String names(Collection<String> topics) {
     String named = String.join(", ", topics.stream().sorted().limit(MAX_NAMED).toList());
     return topics.size() > MAX_NAMED
         ? named + " and " + Counts.of(topics.size() - MAX_NAMED, "more topic")

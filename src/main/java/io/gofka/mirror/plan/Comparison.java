@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import io.gofka.client.GroupDetails.Type;
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
@@ -100,7 +101,7 @@ final class Comparison {
               copying.removeIf(topic -> !follow(topic, source));
               new TreeMap<>(source.topics()).forEach(this::maybeCreate);
               reportLeftOut(source.leftOut());
-              copyOffsets(source);
+              copyGroups(source);
               if (mirror.acls()) {
                 copyAcls(source.acls());
               }
@@ -334,20 +335,41 @@ final class Comparison {
 
   // ---- Groups
 
-  private void copyOffsets(SourceView source) {
-    var there = read(source.groups(), Kind.GROUPS_UNREADABLE, "", "The source's groups");
-    var here = read(local.groups(), Kind.GROUPS_UNREADABLE, "", "This cluster's groups");
+  private void copyGroups(SourceView source) {
+    OptionalInt committing = copyOffsets(Type.CONSUMER, source.groups(), local.groups());
+    ShareGroupsView shares = source.shareGroups();
+    // If the other groups can't be listed, the same cause usually fails this list too.
+    OptionalInt sharing =
+        committing.isEmpty() || shares.equals(ShareGroupsView.NONE)
+            ? OptionalInt.empty()
+            : copyOffsets(Type.SHARE, shares.groups(), local.shareGroups());
+    copiedGroups = committing.stream().map(count -> count + sharing.orElse(0)).findAny();
+    new TreeMap<>(shares.groups().value().orElse(Map.of()))
+        .forEach((name, group) -> copySettings(name, group, shares.settings().get(name)));
+    reportChangelogs(source);
+  }
+
+  /**
+   * Returns how many groups have an offset of the source afterwards; empty if a list has failed.
+   */
+  private OptionalInt copyOffsets(
+      Type type, Listing<Map<String, GroupView>> atSource, Listing<Map<String, GroupView>> own) {
+    String groups = type == Type.SHARE ? "share groups" : "groups";
+    var there = read(atSource, Kind.GROUPS_UNREADABLE, "", "The source's " + groups);
+    var here = read(own, Kind.GROUPS_UNREADABLE, "", "This cluster's " + groups);
     if (there.isEmpty() || here.isEmpty()) {
-      return;
+      return OptionalInt.empty();
     }
-    if (!source.groups().failure().isEmpty()) {
-      String sentence = "Some of the source's groups can't be read: %s";
-      report(Kind.GROUPS_UNREADABLE, "", sentence, source.groups().failure());
+    if (!atSource.failure().isEmpty()) {
+      String message = "Some of the source's groups can't be read: " + atSource.failure();
+      var problem = new Problem(Kind.GROUPS_UNREADABLE, "", message);
+      if (!problems.contains(problem)) {
+        problems.add(problem);
+      }
     }
     int copied = 0;
     for (var entry : new TreeMap<>(there.get()).entrySet()) {
       String name = entry.getKey();
-      GroupView own = here.get().getOrDefault(name, GroupView.NONE);
       if (!selection.hasGroup(name)) {
         continue;
       }
@@ -355,17 +377,83 @@ final class Comparison {
         String sentences =
             "Group %s can't be read at the source: %s. Give the mirror's user Describe on it, or leave it out with --groups.";
         report(Kind.GROUPS_UNREADABLE, "", sentences, name, entry.getValue().failure());
-      } else if (copyOffsets(name, entry.getValue(), own)
+      } else if (type == Type.SHARE && local.groups().value().orElse(Map.of()).containsKey(name)) {
+        String sentences =
+            "Group %s is a share group at the source, but not here. Delete it here, or leave it out with --groups.";
+        topicsOf(entry.getValue()).stream()
+            .filter(confirmed::containsKey)
+            .forEach(topic -> report(Kind.OFFSET_REFUSED, topic, sentences, name));
+      } else if (copyOffsets(
+              type, name, entry.getValue(), here.get().getOrDefault(name, GroupView.NONE))
           || entry.getValue().offsets().keySet().stream()
               .anyMatch(it -> created.contains(it.topic()))) {
         copied++;
       }
     }
-    copiedGroups = OptionalInt.of(copied);
+    return OptionalInt.of(copied);
+  }
+
+  private static SortedSet<String> topicsOf(GroupView group) {
+    SortedSet<String> topics = new TreeSet<>(group.topics());
+    group.offsets().keySet().forEach(partition -> topics.add(partition.topic()));
+    return topics;
+  }
+
+  /**
+   * Settings decide where a share group begins without a start offset, and whether it gets aborted
+   * records. None is removed, because it may have been set for this cluster. A group that has moved
+   * keeps its settings.
+   */
+  private void copySettings(String group, GroupView there, Listing<Map<String, String>> settings) {
+    SortedSet<String> topics = topicsOf(there);
+    GroupView here =
+        local.shareGroups().value().orElse(Map.of()).getOrDefault(group, GroupView.NONE);
+    boolean hasMoved =
+        here.members() > 0
+            || (topics.isEmpty()
+                ? confirmed.isEmpty()
+                : topics.stream().noneMatch(confirmed::containsKey));
+    if (hasMoved || !there.failure().isEmpty()) {
+      return;
+    }
+    if (settings.value().isEmpty()) {
+      String sentences =
+          "The settings of share group %s, such as share.isolation.level, aren't copied: %s. The mirror's user needs DescribeConfigs on the group.";
+      report(Kind.GROUP_SETTINGS_OMITTED, "", sentences, group, settings.failure());
+      return;
+    }
+    Map<String, String> current = image.overrides(ConfigResource.group(group));
+    new TreeMap<>(settings.value().get())
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(current.get(name))) {
+                steps.add(new Step.SetGroupSetting(group, name, value));
+              }
+            });
+  }
+
+  /** With its offsets and without its state, an application would go on with wrong results. */
+  private void reportChangelogs(SourceView source) {
+    Map<String, GroupView> groups = source.groups().value().orElse(Map.of());
+    Map<String, List<String>> byApplication = new TreeMap<>();
+    for (String topic : source.otherChangelogs()) {
+      for (String name : TopicRoles.applications(groups.keySet(), List.of(topic))) {
+        byApplication.computeIfAbsent(name, any -> new ArrayList<>()).add(topic);
+      }
+    }
+    byApplication.forEach(
+        (name, topics) -> {
+          if (topicsOf(groups.get(name)).stream().anyMatch(confirmed::containsKey)) {
+            String sentences =
+                "Streams application %s gets its offsets, but not its state in %s%s. Select these topics, or leave the group out with --groups.";
+            String more = topics.size() == 1 ? "" : " and " + (topics.size() - 1) + " more";
+            report(Kind.TOPICS_LEFT_OUT, "", sentences, name, topics.get(0), more);
+          }
+        });
   }
 
   /** Returns whether the group has an offset of the source afterwards. */
-  private boolean copyOffsets(String group, GroupView there, GroupView here) {
+  private boolean copyOffsets(Type type, String group, GroupView there, GroupView here) {
     int maxMetadata = local.config().get(BrokerGroupKeys.OFFSET_METADATA_MAX_BYTES);
     Map<TopicIdPartition, Offset> commits = new LinkedHashMap<>();
     Set<String> ahead = new TreeSet<>();
@@ -394,7 +482,7 @@ final class Comparison {
           report(
               Kind.OFFSET_AHEAD, named.topic(), sentences, group, current.offset(), named, offset);
         }
-      } else if (wanted.equals(current) && !renewsOffsets) {
+      } else if (wanted.equals(current) && (!renewsOffsets || type == Type.SHARE)) {
         hasEqual = true;
       } else if (wanted.metadata().length() <= maxMetadata) {
         commits.put(partition, wanted);
@@ -411,10 +499,24 @@ final class Comparison {
             maxMetadata);
       }
     }
-    if (!commits.isEmpty()) {
+    if (type == Type.SHARE) {
+      setStartOffsets(group, commits);
+    } else if (!commits.isEmpty()) {
       steps.add(new Step.CommitOffsets(group, commits, here.offsets()));
     }
     return hasEqual || !commits.isEmpty();
+  }
+
+  private void setStartOffsets(String group, Map<TopicIdPartition, Offset> starts) {
+    Map<String, Map<Integer, Long>> byTopic = new TreeMap<>();
+    starts.forEach(
+        (at, start) ->
+            byTopic
+                .computeIfAbsent(at.topic(), any -> new TreeMap<>())
+                .put(at.partition(), start.offset()));
+    byTopic.forEach(
+        (topic, offsets) ->
+            steps.add(new Step.SetStartOffsets(group, topic, confirmed.get(topic).id(), offsets)));
   }
 
   private void report(Kind kind, String topic, String sentences, Object... values) {

@@ -15,12 +15,14 @@ import java.util.OptionalLong;
  * @param progress of the mirrored partitions whose leaders have answered
  * @param groups read before the source, too. Otherwise, an offset that another manager has copied
  *     in between would be replaced with an older one.
+ * @param shareGroups with their start offsets; also read before the source
  */
 public record LocalView(
     ClusterImage image,
     BrokerConfig config,
     Map<TopicIdPartition, Progress> progress,
-    Listing<Map<String, GroupView>> groups) {
+    Listing<Map<String, GroupView>> groups,
+    Listing<Map<String, GroupView>> shareGroups) {
   /**
    * @param completeAtMs wall clock: all that the source had at this time is committed here; empty
    *     if this leader hasn't caught up yet

@@ -26,9 +26,11 @@ public record MirrorPlan(
     NAME_TAKEN,
     TOPIC_UNREADABLE,
     SETTINGS_OMITTED,
-    /** The default selection leaves out topics that may be needed. */
+    /** The selection leaves out topics that may be needed. */
     TOPICS_LEFT_OUT,
     GROUPS_UNREADABLE,
+    /** A share group's settings can't be read at the source, or set here. */
+    GROUP_SETTINGS_OMITTED,
     OFFSET_REFUSED,
     /** A group has read on here, and keeps its offset. */
     OFFSET_AHEAD,

@@ -35,7 +35,11 @@ public final class PlannedPromotion {
   /** These problems hold up no promotion. */
   private static final Set<Kind> NOTES =
       Set.of(
-          Kind.SETTINGS_OMITTED, Kind.TOPICS_LEFT_OUT, Kind.OFFSET_AHEAD, Kind.USER_GROUPS_EMPTY);
+          Kind.SETTINGS_OMITTED,
+          Kind.GROUP_SETTINGS_OMITTED,
+          Kind.TOPICS_LEFT_OUT,
+          Kind.OFFSET_AHEAD,
+          Kind.USER_GROUPS_EMPTY);
 
   /** Where a partition of the source ends. The last stable offset is read after the other. */
   public record End(long highWatermark, long lastStableOffset) {}
@@ -121,8 +125,8 @@ public final class PlannedPromotion {
   }
 
   private static Ready ready(Map<String, TopicImage> topics, SourceView source, LocalView local) {
-    Map<String, GroupView> there = source.groups().value().orElseThrow();
-    Map<String, GroupView> here = local.groups().value().orElseThrow();
+    Map<String, GroupView> there = all(source.groups(), source.shareGroups().groups());
+    Map<String, GroupView> here = all(local.groups(), local.shareGroups());
     Set<String> groups = new TreeSet<>(there.keySet());
     groups.addAll(here.keySet());
     List<Difference> differences = new ArrayList<>();
@@ -148,6 +152,14 @@ public final class PlannedPromotion {
       equal += !partitions.isEmpty() && differences.size() == before ? 1 : 0;
     }
     return new Ready(topics.values().stream().map(TopicImage::id).toList(), equal, differences);
+  }
+
+  /** Groups of all kinds, sorted by name. */
+  private static Map<String, GroupView> all(
+      Listing<Map<String, GroupView>> groups, Listing<Map<String, GroupView>> shareGroups) {
+    Map<String, GroupView> all = new TreeMap<>(groups.value().orElse(Map.of()));
+    shareGroups.value().ifPresent(all::putAll);
+    return all;
   }
 
   private Map<String, TopicImage> copyingTopics(MirrorImage mirror, LocalView local) {
@@ -190,6 +202,9 @@ public final class PlannedPromotion {
     } else if (step instanceof Step.CommitOffsets commit
         && commit.offsets().keySet().stream().anyMatch(each -> isAsked.test(each.topic()))) {
       add(Reason.STEP, "The offsets of group %s are not here yet.", commit.group());
+    } else if (step instanceof Step.SetStartOffsets set) {
+      String sentence = "The start offsets of share group %s in %s are not here yet.";
+      addFor(set.topic(), Reason.STEP, sentence, set.group(), set.topic());
     } else if (step instanceof Step.ChangeAcls) {
       add(Reason.STEP, "The source's ACLs are not here yet.");
     }
@@ -204,7 +219,7 @@ public final class PlannedPromotion {
   }
 
   private void checkGroups(MirrorSelection selection, SourceView source, Set<String> topics) {
-    for (var entry : new TreeMap<>(source.groups().value().orElse(Map.of())).entrySet()) {
+    for (var entry : all(source.groups(), source.shareGroups().groups()).entrySet()) {
       GroupView group = entry.getValue();
       Stream<String> committed = group.offsets().keySet().stream().map(TopicPartition::topic);
       if (group.members() > 0

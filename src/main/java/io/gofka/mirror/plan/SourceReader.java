@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.client.admin.TopicSettings;
@@ -46,6 +47,8 @@ public final class SourceReader {
   /** One request asks for the settings of so many topics. */
   private static final int SETTINGS_BATCH = 200;
 
+  private static final int MAX_GROUP_SETTINGS_IN_FLIGHT = 16;
+
   private static final Listing<Settings> NO_SETTINGS = Listing.failed("the broker left them out");
 
   private final Tools source;
@@ -77,7 +80,40 @@ public final class SourceReader {
         copied.add(new Copied(here.name(), topic.sourceTopicId(), here.partitions().size()));
       }
     }
-    return read(copied, image, sourceGroups(committing(source, stable), cause -> false));
+    return read(
+        copied, image, sourceGroups(committing(source, stable), cause -> false), shareGroups());
+  }
+
+  private Uni<ShareGroupsView> shareGroups() {
+    return sourceGroups(sharing(source), cause -> false)
+        .chain(
+            groups ->
+                Multi.createFrom()
+                    .iterable(groups.value().orElse(Map.of()).keySet())
+                    .onItem()
+                    .transformToUni(
+                        name -> listing(ownSettings(name)).map(it -> Map.entry(name, it)))
+                    .merge(MAX_GROUP_SETTINGS_IN_FLIGHT)
+                    .collect()
+                    .asMap(Map.Entry::getKey, Map.Entry::getValue)
+                    .map(settings -> new ShareGroupsView(groups, settings)));
+  }
+
+  private Uni<Map<String, String>> ownSettings(String group) {
+    return source
+        .admin()
+        .settings(ConfigResource.group(group))
+        .map(
+            all -> {
+              Map<String, String> own = new HashMap<>();
+              all.forEach(
+                  (name, setting) ->
+                      setting
+                          .value()
+                          .filter(value -> setting.source() == Setting.Source.OWN)
+                          .ifPresent(value -> own.put(name, value)));
+              return own;
+            });
   }
 
   /**
@@ -88,7 +124,8 @@ public final class SourceReader {
     return read(
         earlier.stream().filter(it -> selection.hasTopic(it.name)).toList(),
         ClusterImage.EMPTY,
-        settledGroups());
+        settledGroups(),
+        Uni.createFrom().item(ShareGroupsView.NONE));
   }
 
   /** The groups that commit offsets. Waits for coordinators that move. */
@@ -134,7 +171,10 @@ public final class SourceReader {
   }
 
   private Uni<Listing<SourceView>> read(
-      List<Copied> copied, ClusterImage image, Uni<Listing<Map<String, GroupView>>> groups) {
+      List<Copied> copied,
+      ClusterImage image,
+      Uni<Listing<Map<String, GroupView>>> groups,
+      Uni<ShareGroupsView> shareGroups) {
     Uni<Listing<List<Acl>>> acls =
         mirror.acls()
             ? listing(source.acls().list().map(SourceReader::copied))
@@ -143,8 +183,11 @@ public final class SourceReader {
     return listing(
         source
             .connect()
-            .chain(() -> Uni.combine().all().unis(groups, acls).asTuple())
-            .chain(first -> view(first.getItem1(), first.getItem2(), copied, image)));
+            .chain(() -> Uni.combine().all().unis(groups, acls, shareGroups).asTuple())
+            .chain(
+                first ->
+                    view(first.getItem1(), first.getItem2(), copied, image)
+                        .map(view -> view.with(first.getItem3()))));
   }
 
   private Uni<SourceView> view(
@@ -161,7 +204,21 @@ public final class SourceReader {
                     .map(
                         it ->
                             new SourceView(
-                                listed.clusterId(), it, groups, acls, leftOut(listed, image))));
+                                listed.clusterId(),
+                                it,
+                                groups,
+                                acls,
+                                leftOut(listed, image),
+                                otherChangelogs(listed, image),
+                                ShareGroupsView.NONE)));
+  }
+
+  private List<String> otherChangelogs(TopicListing listed, ClusterImage image) {
+    return listed.topics().keySet().stream()
+        .filter(TopicRoles::isChangelog)
+        .filter(name -> !selection.hasTopic(name) && image.topic(name).isEmpty())
+        .sorted()
+        .toList();
   }
 
   private List<String> leftOut(TopicListing listed, ClusterImage image) {
@@ -198,6 +255,11 @@ public final class SourceReader {
    */
   public Uni<Listing<Map<String, GroupView>>> localGroups(Tools own) {
     return groups(committing(own, false), (broker, cause) -> broker < 0);
+  }
+
+  /** The same for share groups. */
+  public Uni<Listing<Map<String, GroupView>>> localShareGroups(Tools own) {
+    return groups(sharing(own), (broker, cause) -> broker < 0);
   }
 
   private static Uni<Listing<Map<String, GroupView>>> groups(

@@ -16,19 +16,26 @@ import java.util.UUID;
  *     missing has been deleted; one that the source hides, or on which its brokers disagree, is
  *     there as a failure.
  * @param leftOut the topics that only the default selection leaves out, sorted
+ * @param otherChangelogs the changelogs of Streams that the mirror doesn't select
  */
 public record SourceView(
     String clusterId,
     Map<String, Listing<Topic>> topics,
     Listing<Map<String, GroupView>> groups,
     Listing<List<Acl>> acls,
-    List<String> leftOut) {
+    List<String> leftOut,
+    List<String> otherChangelogs,
+    ShareGroupsView shareGroups) {
   public SourceView(
       String clusterId,
       Map<String, Listing<Topic>> topics,
       Listing<Map<String, GroupView>> groups,
       Listing<List<Acl>> acls) {
-    this(clusterId, topics, groups, acls, List.of());
+    this(clusterId, topics, groups, acls, List.of(), List.of(), ShareGroupsView.NONE);
+  }
+
+  SourceView with(ShareGroupsView shares) {
+    return new SourceView(clusterId, topics, groups, acls, leftOut, otherChangelogs, shares);
   }
 
   /**

@@ -80,6 +80,17 @@ public sealed interface Step {
   }
 
   /**
+   * Sets start offsets of a share group in one topic. The coordinator refuses that if the group has
+   * members. A step that arrives late can make the group repeat records, but not skip them: the
+   * source's group has finished all records before these offsets.
+   */
+  record SetStartOffsets(String group, String topic, UUID topicId, Map<Integer, Long> offsets)
+      implements Step {}
+
+  /** One step for each setting, so that a refused value holds up no other. */
+  record SetGroupSetting(String group, String name, String value) implements Step {}
+
+  /**
    * To be applied in order, creations first, up to the first failure. A DENY is then created before
    * any ALLOW, and deleted after all. The next plan takes back a change that was outdated.
    */

@@ -13,11 +13,14 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Fault;
 import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.client.fetch.RawBatches;
+import io.gofka.client.fetch.RawFetcher;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.MetadataRequest;
 import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.protocol.record.RecordBatch;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -62,6 +65,25 @@ public final class TopicAdmin {
 
   public Uni<List<TopicSettings>> settings(List<String> names) {
     return loop.uni(() -> parts.settings().ofTopics(names));
+  }
+
+  /** The batches of one fetch from the partition's start, with those of aborted transactions. */
+  public Uni<List<RecordBatch>> firstBatches(TopicPartition of) {
+    return highWatermarks(List.of(of))
+        .chain(ends -> loop.uni(() -> firstBatches(of, ends.get(of))));
+  }
+
+  private Future<List<RecordBatch>> firstBatches(TopicPartition of, long end) {
+    var fetcher = new RawFetcher(calls.cluster(), calls.cluster().connections());
+    return calls
+        .offsets(false)
+        .earliest(List.of(of))
+        .compose(
+            starts ->
+                starts.get(of) < end
+                    ? fetcher.fetch(of, starts.get(of), false).map(RawBatches::all)
+                    : Future.succeededFuture(List.<RecordBatch>of()))
+        .eventually(fetcher::close);
   }
 
   public Uni<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> of) {

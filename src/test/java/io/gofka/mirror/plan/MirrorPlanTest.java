@@ -57,6 +57,55 @@ class MirrorPlanTest {
   }
 
   @Test
+  void shareGroupGetsItsStartOffsetUpToTheEndWhileItHasNoMembersHere() {
+    both.mirrored("jobs", 1);
+    both.copied("jobs", 0, 70);
+    both.sourceShareGroups.put("workers", group(2, "jobs", 100, ""));
+    assertEquals(
+        List.of(new Step.SetStartOffsets("workers", "jobs", both.id("jobs"), Map.of(0, 70L))),
+        steps());
+    assertEquals(OptionalInt.of(1), both.plan().copiedGroups());
+
+    both.localShareGroups.put("workers", group(0, "jobs", 70, ""));
+    assertEquals(
+        List.of(),
+        MirrorPlan.renewing(both.mirror(), both.source(), both.local(), START_MS).steps());
+    both.localShareGroups.put("workers", group(1, "jobs", 5, ""));
+    assertEquals(List.of(), steps());
+
+    both.localShareGroups.clear();
+    both.localGroups.put("workers", group(0, "jobs", 5, ""));
+    assertEquals(List.of(), steps());
+    assertEquals(List.of(Kind.OFFSET_REFUSED), problems());
+  }
+
+  @Test
+  void shareGroupGetsItsSettingsUntilItHasMoved() {
+    both.mirrored("jobs", 1);
+    both.sourceShareGroups.put("workers", group(0, "jobs", 0, ""));
+    both.shareGroupSettings = Listing.failed("denied");
+    assertEquals(List.of(Kind.GROUP_SETTINGS_OMITTED), problems());
+    both.shareGroupSettings = Listing.of(Map.of("share.isolation.level", "read_committed"));
+    assertEquals(
+        List.of(new Step.SetGroupSetting("workers", "share.isolation.level", "read_committed")),
+        steps());
+    both.become("jobs", State.PROMOTED);
+    assertEquals(List.of(), steps());
+  }
+
+  @Test
+  void applicationThatGetsItsOffsetsWithoutItsStateIsNamed() {
+    both.mirrored("orders", 1);
+    both.otherChangelogs = List.of("other-sums-changelog", "shop-counts-changelog");
+    both.sourceGroups.put("shop", group(0, "orders", 0, ""));
+    both.sourceGroups.put("other", group(0, "clicks", 0, ""));
+    assertEquals(
+        List.of(
+            "Streams application shop gets its offsets, but not its state in shop-counts-changelog. Select these topics, or leave the group out with --groups."),
+        both.plan().problems().stream().map(Problem::message).toList());
+  }
+
+  @Test
   void topicGetsTheSourcesRetentionAndAtMostOneReplicaForEachBroker() {
     UUID id = new UUID(7, 7);
     both.atSource(
@@ -388,7 +437,12 @@ class MirrorPlanTest {
     both.sourceGroups.put("g", group(1, "t", 10, ""));
     assertEquals(commit(10, ""), steps());
     var blind =
-        new LocalView(both.image, both.local().config(), both.progress, Listing.failed("loading"));
+        new LocalView(
+            both.image,
+            both.local().config(),
+            both.progress,
+            Listing.failed("loading"),
+            Listing.of(Map.of()));
     assertEquals(List.of(), MirrorPlan.of(both.mirror(), both.source(), blind, START_MS).steps());
     both.localGroups.put("g", group(1, "t", 5, ""));
     assertEquals(List.of(), steps());
@@ -494,7 +548,13 @@ class MirrorPlanTest {
   @Test
   void lackOfAnAuthorizerHereIsNamed() {
     both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
-    var open = new LocalView(both.image, BrokerConfig.DEFAULTS, Map.of(), Listing.of(Map.of()));
+    var open =
+        new LocalView(
+            both.image,
+            BrokerConfig.DEFAULTS,
+            Map.of(),
+            Listing.of(Map.of()),
+            Listing.of(Map.of()));
     assertEquals(
         "ACLs are not copied, because this cluster has no authorizer.class.name. Correct that, or switch them off with --no-acls.",
         MirrorPlan.of(both.mirror(), both.source(), open, START_MS).problems().get(0).message());

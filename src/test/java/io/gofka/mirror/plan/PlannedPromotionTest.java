@@ -72,6 +72,19 @@ class PlannedPromotionTest {
   }
 
   @Test
+  void shareGroupMustHaveNoMembersAtTheSourceAndItsStartOffsetsHere() {
+    both.sourceShareGroups.put("workers", TwoClusters.group(1, "orders", 500, ""));
+    assertEquals(
+        waiting(
+            "Group workers has members at the source.",
+            "The start offsets of share group workers in orders are not here yet."),
+        after(PlannedPromotion.QUIET_MS));
+    both.sourceShareGroups.put("workers", TwoClusters.group(0, "orders", 500, ""));
+    both.localShareGroups.putAll(both.sourceShareGroups);
+    assertEquals(ready(1), after(0));
+  }
+
+  @Test
   void sourceMustBeQuietForTenSecondsBetweenTwoReadings() {
     assertEquals(waiting(WRITES), after(9_999));
     assertEquals(ready(), after(0));

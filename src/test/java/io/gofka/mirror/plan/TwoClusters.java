@@ -43,6 +43,10 @@ final class TwoClusters {
   final Map<String, Listing<SourceView.Topic>> topics = new TreeMap<>();
   final Map<String, GroupView> sourceGroups = new TreeMap<>();
   final Map<String, GroupView> localGroups = new TreeMap<>();
+  final Map<String, GroupView> sourceShareGroups = new TreeMap<>();
+  final Map<String, GroupView> localShareGroups = new TreeMap<>();
+  Listing<Map<String, String>> shareGroupSettings = Listing.of(Map.of());
+  List<String> otherChangelogs = List.of();
   final Map<TopicIdPartition, LocalView.Progress> progress = new HashMap<>();
   Listing<List<Acl>> acls = Listing.of(List.of());
   private final String mirroredClusterId;
@@ -185,12 +189,27 @@ final class TwoClusters {
   }
 
   Listing<SourceView> source() {
+    Map<String, Listing<Map<String, String>>> settings = new HashMap<>();
+    sourceShareGroups.keySet().forEach(name -> settings.put(name, shareGroupSettings));
+    var shares = new ShareGroupsView(Listing.of(Map.copyOf(sourceShareGroups)), settings);
     return Listing.of(
-        new SourceView(clusterId, Map.copyOf(topics), Listing.of(Map.copyOf(sourceGroups)), acls));
+        new SourceView(
+            clusterId,
+            Map.copyOf(topics),
+            Listing.of(Map.copyOf(sourceGroups)),
+            acls,
+            List.of(),
+            otherChangelogs,
+            shares));
   }
 
   LocalView local() {
-    return new LocalView(image, CONFIG, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
+    return new LocalView(
+        image,
+        CONFIG,
+        Map.copyOf(progress),
+        Listing.of(Map.copyOf(localGroups)),
+        Listing.of(Map.copyOf(localShareGroups)));
   }
 
   MirrorPlan plan() {

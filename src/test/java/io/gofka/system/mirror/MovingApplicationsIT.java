@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.ConnectFiles;
+import io.gofka.system.ShareQueue;
 import io.gofka.system.StreamsRecords;
 import io.gofka.system.TopicReader;
 import io.gofka.system.clients.StreamsApplication;
@@ -32,7 +33,10 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
@@ -41,7 +45,10 @@ import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Unmodified frameworks stop at Apache Kafka, and go on at Gofka after a planned promotion. */
+/**
+ * Unmodified frameworks and workers stop at Apache Kafka, and go on at Gofka after a planned
+ * promotion.
+ */
 class MovingApplicationsIT {
   private static final TopicPartition WORDS =
       new TopicPartition("shop-" + StreamsApplication.WORDS, 0);
@@ -88,9 +95,25 @@ class MovingApplicationsIT {
       awaitStartAbove(source, firstStart);
     }
 
-    fixture.mirror("promote", "old");
+    String queue = leave500JobsWaiting();
+    var asked = Map.of(queue, new ListShareGroupOffsetsSpec());
+    var starts = get(source.admin().listShareGroupOffsets(asked).partitionsToOffsetInfo(queue));
+    // Kafka may tell a start offset from before the last acknowledgements.
+    long start = starts.get(new TopicPartition(queue, 0)).startOffset();
+    assertTrue(start <= 100, starts::toString);
+
+    String printed = fixture.mirror("promote", "old");
     assertEquals(startOfWords(source), startOfWords(target));
     source.nodes().get(0).kill();
+
+    assertTrue(printed.contains("Share group " + queue + " gets all records of " + queue), printed);
+    try (var worker = ShareQueue.subscribe(target.bootstrap(), queue, ShareQueue.EXPLICIT)) {
+      assertEquals(
+          LongStream.range(start, 600).boxed().toList(),
+          ShareQueue.accept(worker, 600 - (int) start).stream()
+              .map(ConsumerRecord::offset)
+              .toList());
+    }
 
     try (var instance = new Instance(target, protocol, state)) {
       instance.process(steps, steps + FEW_STEPS);
@@ -124,6 +147,20 @@ class MovingApplicationsIT {
       files.worker().stop();
       assertEquals(files.lines(), files.linesInSinkFile());
       assertEquals(List.of(), files.worker().errors());
+    }
+  }
+
+  /** A share group finishes 100 jobs. Returns the name of the group and its topic. */
+  private String leave500JobsWaiting() throws Exception {
+    try (var queue = new ShareQueue(source.bootstrap())) {
+      queue.create(Map.of());
+      source.send(Map.of(), queue.name, 100);
+      try (var worker = ShareQueue.subscribe(source.bootstrap(), queue.name, ShareQueue.EXPLICIT)) {
+        ShareQueue.accept(worker, 100);
+      }
+      queue.set("share.auto.offset.reset", "latest");
+      source.send(Map.of(), queue.name, 500);
+      return queue.name;
     }
   }
 
@@ -161,7 +198,7 @@ class MovingApplicationsIT {
   }
 
   private static BrokerSettings quick(BrokerSettings settings) {
-    return settings
+    return ShareQueue.quick(settings)
         .with("transaction.state.log.num.partitions", "2")
         .with("group.streams.initial.rebalance.delay.ms", "0");
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
+import io.gofka.system.ShareQueue;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -14,10 +15,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,6 +38,10 @@ class PromoteCommandIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
   private static final TopicPartition VIEWS = new TopicPartition("views", 0);
 
+  private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
+  private static final ConfigResource WORKERS =
+      new ConfigResource(ConfigResource.Type.GROUP, "jobs");
+
   private static MirrorFixture both;
   private static Producer<String, String> unfinished;
 
@@ -38,8 +49,8 @@ class PromoteCommandIT {
   static void start() throws Exception {
     both =
         new MirrorFixture(
-            new Side(new GofkaProcess(MirrorFixture.SOURCE)),
-            new Side(new GofkaProcess(MirrorFixture.TARGET)));
+            new Side(new GofkaProcess(ShareQueue.quick(MirrorFixture.SOURCE))),
+            new Side(new GofkaProcess(ShareQueue.quick(MirrorFixture.TARGET))));
     both.source.createTopic("orders", 2, Map.of());
     both.source.createTopic("views", 1, Map.of());
     unfinished =
@@ -50,8 +61,28 @@ class PromoteCommandIT {
     unfinished.send(new ProducerRecord<>("orders", 1, "k", "open")).get();
     assertEquals(0, write(both.source, VIEWS));
     commit("ahead", ORDERS, 500);
+    startApplications();
     both.create("old");
     Await.until("the copy", () -> both.target.read("orders", "read_uncommitted").size() == 1);
+  }
+
+  /** Two share groups, a connector's position, and the state of a Streams application. */
+  private static void startApplications() throws Exception {
+    both.source.createTopic("jobs", 1, Map.of());
+    both.source.send(Map.of(), "jobs", 600);
+    get(both.source.admin().alterShareGroupOffsets("jobs", Map.of(JOBS, 100L)).all());
+    get(both.source.admin().alterShareGroupOffsets("beyond", Map.of(JOBS, 900L)).all());
+    var committed = new ConfigEntry("share.isolation.level", "read_committed");
+    var change = List.of(new AlterConfigOp(committed, AlterConfigOp.OpType.SET));
+    get(both.source.admin().incrementalAlterConfigs(Map.of(WORKERS, change)).all());
+    try (var producer = both.source.producer(Map.of())) {
+      for (String topic : List.of("bookmarks", "prices", "shop-counts-changelog")) {
+        both.source.createTopic(topic, 1, Map.of("cleanup.policy", "compact"));
+        String key = topic.equals("bookmarks") ? "[\"files\",{\"filename\":\"a\"}]" : "k";
+        producer.send(new ProducerRecord<>(topic, key, "{}")).get();
+      }
+    }
+    commit("shop", ORDERS, 0);
   }
 
   @AfterAll
@@ -115,26 +146,50 @@ class PromoteCommandIT {
   @Order(2)
   void topicsArePromotedByForceWhenTheSourceIsGone() throws Exception {
     Await.until("the group", () -> committed("ahead", ORDERS) > 0);
+    Await.until("the share groups", () -> start("jobs") == 100 && start("beyond") == 600);
     long producerId =
         get(both.source.admin().listTransactions().all()).iterator().next().producerId();
     both.source.nodes().get(0).kill();
 
-    String printed = both.mirror("promote", "old", "--topics", "orders", "--force", "--yes");
+    String printed = both.mirror("promote", "old", "--force", "--yes");
 
     assertEquals(
         """
+        The positions in bookmarks may be ahead of the copied records, so connectors may skip records. Set their offsets back before they start: all records up to T are here.
+        Streams application shop may count records twice or lose results, also with exactly-once: its offsets, its output and its topics (orders, shop-counts-changelog) were copied separately. Delete its state folders. For exact results, reset it and process its input again.
+        A transaction in orders may be committed in one partition, and aborted or missing in another.
+        Group ahead may read records of orders again. If it writes to mirrored topics, its last results may be missing there.
+        Share group jobs gets all records of jobs from its start offsets on, also those that it has finished.
         The source last answered N ago; 0 records were missing then. Later ones are lost as well.
-        Promote 1 topic: orders.
+        Promote 5 topics: bookmarks, jobs, orders, prices, shop-counts-changelog.
         Aborted 1 open transaction: producer %s, in orders-1 from offset 0.
-        1 topic accepts writes.
+        5 topics accept writes.
         """
             .formatted(producerId),
-        printed.replaceFirst("answered .* ago", "answered N ago"));
+        printed
+            .replaceFirst("answered .* ago", "answered N ago")
+            .replaceFirst("up to \\S+Z", "up to T"));
     assertEquals(2, write(both.target, ORDERS));
     var read = both.target.read("orders", "read_committed");
     assertEquals(List.of(2L), read.stream().map(Side.Seen::offset).toList());
     assertEquals(1, committed("ahead", ORDERS));
-    assertTrue(printed.endsWith(both.mirror("promote", "old", "--topics", "orders", "--force")));
+    String again = both.mirror("promote", "old", "--topics", "[^v].*", "--force");
+    assertTrue(printed.endsWith(again), again);
+
+    try (var worker = ShareQueue.subscribe(both.target.bootstrap(), "jobs", ShareQueue.EXPLICIT)) {
+      assertEquals(
+          LongStream.range(100, 600).boxed().toList(),
+          ShareQueue.accept(worker, 500).stream().map(ConsumerRecord::offset).toList());
+    }
+    var settings = get(both.target.admin().describeConfigs(List.of(WORKERS)).all()).get(WORKERS);
+    assertEquals("read_committed", settings.get("share.isolation.level").value());
+  }
+
+  private static long start(String shareGroup) throws Exception {
+    var asked = Map.of(shareGroup, new ListShareGroupOffsetsSpec());
+    var all =
+        get(both.target.admin().listShareGroupOffsets(asked).partitionsToOffsetInfo(shareGroup));
+    return all.get(JOBS) == null ? -1 : all.get(JOBS).startOffset();
   }
 
   private static long write(Side side, TopicPartition to) throws Exception {

@@ -30,9 +30,13 @@ public final class ConnectFiles implements AutoCloseable {
   private final List<String> lines = new ArrayList<>();
 
   public void createConnectors() throws IOException {
+    createConnectors(JsonObject.of());
+  }
+
+  public void createConnectors(JsonObject moreSourceSettings) throws IOException {
     Files.createFile(sourceFile);
     Files.createFile(sinkFile);
-    connect.createConnector("source", sourceSettings());
+    connect.createConnector("source", sourceSettings().mergeIn(moreSourceSettings));
     connect.createConnector("sink", sinkSettings());
   }
 

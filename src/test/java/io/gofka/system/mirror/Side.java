@@ -35,7 +35,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /** The source or the target of a mirror: its brokers, and Kafka's clients for them. */
 public final class Side implements AutoCloseable {
   /** What a consumer sees of a record, but for the leader epoch. */
-  record Seen(
+  public record Seen(
       int partition, long offset, String timestamp, String key, String value, String headers) {
     static Seen of(ConsumerRecord<String, String> record) {
       return new Seen(
@@ -63,7 +63,7 @@ public final class Side implements AutoCloseable {
     this(List.of(only), Map.of());
   }
 
-  List<Broker> nodes() {
+  public List<Broker> nodes() {
     return nodes;
   }
 
@@ -120,7 +120,7 @@ public final class Side implements AutoCloseable {
     return nodes.get(partitions(topic).get(0).leader().id() - 1);
   }
 
-  boolean isInSync(String topic) throws Exception {
+  public boolean isInSync(String topic) throws Exception {
     return partitions(topic).stream().allMatch(p -> p.isr().size() == p.replicas().size());
   }
 

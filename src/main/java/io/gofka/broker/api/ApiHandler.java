@@ -2,6 +2,7 @@ package io.gofka.broker.api;
 
 import io.gofka.common.ApiException;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.ApiRequest;
 import io.vertx.core.Future;
 
 /**
@@ -24,8 +25,14 @@ public interface ApiHandler<Q extends ApiMessage> {
    */
   Future<Reply> handle(Q request, RequestContext context);
 
-  /** A response that reports this error for everything in the request. */
-  ApiMessage errorResponse(Q request, ApiException error);
+  /**
+   * A response that reports this error for everything in the request. The default sets only the
+   * response's own error code and message, so a handler with errors for each partition overrides
+   * it.
+   */
+  default ApiMessage errorResponse(Q request, ApiException error) {
+    return ((ApiRequest<?>) request).errorResponse(error);
+  }
 
   /**
    * Whether requests of one connection may overlap, because the code behind this handler keeps

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Who handles which API key on one data loop. ApiVersions is answered from here, so what isn't
@@ -23,6 +24,11 @@ public final class ApiRegistry {
     if (handlers.putIfAbsent(key, handler) != null) {
       throw new IllegalStateException(key + " has two handlers");
     }
+  }
+
+  /** For a rare API: its handler is created at the first request. */
+  public <Q extends ApiMessage> void registerLazily(ApiKey key, Supplier<ApiHandler<Q>> creation) {
+    register(key, new LazyHandler<>(creation));
   }
 
   public Optional<ApiHandler<?>> handler(ApiKey key) {

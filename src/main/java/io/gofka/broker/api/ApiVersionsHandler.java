@@ -9,7 +9,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.protocol.ApiKey;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.ApiVersionsResponse.FinalizedFeatureKey;
@@ -125,11 +124,6 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                             .minVersionLevel(level)
                             .maxVersionLevel(level)));
     response.finalizedFeaturesEpoch(Math.max(0, image.metadataOffset()));
-  }
-
-  @Override
-  public ApiMessage errorResponse(ApiVersionsRequest request, ApiException error) {
-    return new ApiVersionsResponse().errorCode(error.errorCode().code());
   }
 
   @Override

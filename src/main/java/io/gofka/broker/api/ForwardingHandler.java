@@ -6,8 +6,8 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.QuotaDecisions;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.ApiRequest;
 import io.gofka.protocol.message.AddRaftVoterRequest;
-import io.gofka.protocol.message.AddRaftVoterResponse;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterClientQuotasResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
@@ -15,11 +15,8 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
-import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
-import io.gofka.protocol.message.UnregisterBrokerResponse;
 import io.gofka.protocol.message.UnregisterControllerRequest;
-import io.gofka.protocol.message.UnregisterControllerResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,10 +135,7 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
         Operation.ALTER,
         Commands.UNREGISTER_BROKER,
         request -> Command.DEFAULT_TIMEOUT_MS,
-        (request, error) ->
-            new UnregisterBrokerResponse()
-                .errorCode(error.errorCode().code())
-                .errorMessage(error.getMessage()));
+        ApiRequest::errorResponse);
   }
 
   /** UnregisterController, key 94, version 0: forget a controller that has left the quorum. */
@@ -151,10 +145,7 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
         Operation.ALTER,
         Commands.UNREGISTER_CONTROLLER,
         request -> Command.DEFAULT_TIMEOUT_MS,
-        (request, error) ->
-            new UnregisterControllerResponse()
-                .errorCode(error.errorCode().code())
-                .errorMessage(error.getMessage()));
+        ApiRequest::errorResponse);
   }
 
   /**
@@ -170,10 +161,7 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
         Operation.ALTER,
         Commands.ADD_RAFT_VOTER,
         AddRaftVoterRequest::timeoutMs,
-        (request, error) ->
-            new AddRaftVoterResponse()
-                .errorCode(error.errorCode().code())
-                .errorMessage(error.getMessage()));
+        ApiRequest::errorResponse);
   }
 
   /** RemoveRaftVoter, key 81, version 0: remove a controller from the voters (KIP-853). */
@@ -183,9 +171,6 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
         Operation.ALTER,
         Commands.REMOVE_RAFT_VOTER,
         request -> Command.DEFAULT_TIMEOUT_MS,
-        (request, error) ->
-            new RemoveRaftVoterResponse()
-                .errorCode(error.errorCode().code())
-                .errorMessage(error.getMessage()));
+        ApiRequest::errorResponse);
   }
 }

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
  *
  * @param <Q> request
  */
-public final class LazyHandler<Q extends ApiMessage> implements ApiHandler<Q> {
+final class LazyHandler<Q extends ApiMessage> implements ApiHandler<Q> {
   private final Supplier<ApiHandler<Q>> creation;
   private ApiHandler<Q> created;
 
-  public LazyHandler(Supplier<ApiHandler<Q>> creation) {
+  LazyHandler(Supplier<ApiHandler<Q>> creation) {
     this.creation = creation;
   }
 

@@ -41,7 +41,7 @@ public final class GenerateProtocol {
     Map<Path, String> files = new TreeMap<>();
     for (MessageSpec message : messages) {
       Path path = javaFile(MessageGenerator.PACKAGE, message.name());
-      if (files.put(path, new MessageGenerator(message).generate()) != null) {
+      if (files.put(path, new MessageGenerator(message, messages).generate()) != null) {
         throw new SchemaException("two schemas describe " + message.name());
       }
     }

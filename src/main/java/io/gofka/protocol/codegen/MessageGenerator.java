@@ -3,6 +3,7 @@ package io.gofka.protocol.codegen;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,6 +14,7 @@ final class MessageGenerator {
   private static final Set<String> IMPORTS =
       new TreeSet<>(
           Set.of(
+              "io.gofka.common.ApiException",
               "io.gofka.common.Payload",
               "io.gofka.common.Uuids",
               "io.gofka.protocol.ApiMessage",
@@ -32,16 +34,18 @@ final class MessageGenerator {
               "java.util.UUID"));
 
   private final MessageSpec message;
+  private final List<MessageSpec> all;
   private final CodeWriter out = new CodeWriter();
 
-  MessageGenerator(MessageSpec message) {
+  MessageGenerator(MessageSpec message, List<MessageSpec> all) {
     this.message = message;
+    this.all = all;
   }
 
   String generate() {
     Set<String> compared = structsComparedWithDefault();
     StructSpec root = message.root();
-    out.line("public final class " + root.name() + " implements " + kind(root) + " {");
+    out.line("public final class " + root.name() + " implements " + kind() + " {");
     out.line("public static final short LOWEST_VERSION = " + root.versions().lowest() + ";");
     out.line("public static final short HIGHEST_VERSION = " + root.versions().highest() + ";");
     out.blank();
@@ -49,6 +53,9 @@ final class MessageGenerator {
     messageMethods(root.name());
     if (message.isRequest()) {
       responseType();
+      all.stream()
+          .filter(other -> other.name().equals(message.responseName()) && other.has("errorCode"))
+          .forEach(this::errorResponse);
     }
     for (StructSpec struct : message.nested()) {
       out.blank();
@@ -70,16 +77,14 @@ final class MessageGenerator {
         .toString();
   }
 
-  private String kind(StructSpec root) {
+  private String kind() {
     if (message.isMetadataRecord()) {
       return MetadataRecordGenerator.NAME;
     }
     if (message.isRequest()) {
       return "ApiRequest<" + message.responseName() + ">";
     }
-    return root.fields().stream().anyMatch(field -> field.name().equals("throttleTimeMs"))
-        ? "ThrottledResponse"
-        : "ApiMessage";
+    return message.has("throttleTimeMs") ? "ThrottledResponse" : "ApiMessage";
   }
 
   private void struct(StructSpec struct, boolean comparedWithDefault) {
@@ -96,6 +101,16 @@ final class MessageGenerator {
     out.line("@Override");
     out.line("public Class<" + message.responseName() + "> responseType() {");
     out.line("return " + message.responseName() + ".class;");
+    out.line("}");
+  }
+
+  private void errorResponse(MessageSpec response) {
+    String text = response.has("errorMessage") ? ".errorMessage(error.getMessage())" : "";
+    out.blank();
+    out.line("@Override");
+    out.line("public " + response.name() + " errorResponse(ApiException error) {");
+    out.line(
+        "return new " + response.name() + "().errorCode(error.errorCode().code())" + text + ";");
     out.line("}");
   }
 

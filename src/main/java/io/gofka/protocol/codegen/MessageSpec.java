@@ -35,6 +35,10 @@ record MessageSpec(
     return name().replaceFirst("Request$", "Response");
   }
 
+  boolean has(String field) {
+    return root.fields().stream().anyMatch(own -> own.name().equals(field));
+  }
+
   boolean isMetadataRecord() {
     return type.equals("metadata");
   }

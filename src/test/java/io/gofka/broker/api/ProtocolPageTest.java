@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.backup.api.RestoreApis;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.docs.MarkdownTable;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -13,6 +15,7 @@ import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.ApiMessage;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -59,6 +62,19 @@ class ProtocolPageTest {
         Arrays.stream(ApiKey.values())
             .filter(key -> key.onBroker() && brokers.handler(key).isEmpty())
             .toList());
+  }
+
+  /** The compiler doesn't ask for an {@code errorResponse} where the default is impossible. */
+  @Test
+  @SuppressWarnings("unchecked")
+  void everyHandlerHasAnErrorResponse() throws Exception {
+    ApiRegistry brokers = brokers();
+    var error = new ApiException(ErrorCode.INVALID_REQUEST, "refused");
+    for (ApiKey key : brokers.keys()) {
+      var handler = (ApiHandler<ApiMessage>) brokers.handler(key).orElseThrow();
+      ApiMessage request = MessageText.request(key, MessageText.tree("{}"));
+      assertEquals(key.id(), handler.errorResponse(request, error).apiKey(), key.apiName());
+    }
   }
 
   private static String versions(ApiKey key) {

@@ -2,7 +2,6 @@ package io.gofka.broker.api.acl;
 
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.LazyHandler;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
@@ -26,12 +25,9 @@ public final class AclApis {
 
   /** Gofka's own APIs, which only brokers offer. */
   public static void registerOwn(ApiRegistry apis, BrokerContext broker) {
-    apis.register(
-        ApiKey.ALTER_USER_GROUPS, new LazyHandler<>(() -> new AlterUserGroupsHandler(broker)));
-    apis.register(
-        ApiKey.DESCRIBE_USER_GROUPS,
-        new LazyHandler<>(() -> new DescribeUserGroupsHandler(broker)));
-    apis.register(ApiKey.EXPLAIN_ACCESS, new LazyHandler<>(() -> new ExplainAccessHandler(broker)));
+    apis.registerLazily(ApiKey.ALTER_USER_GROUPS, () -> new AlterUserGroupsHandler(broker));
+    apis.registerLazily(ApiKey.DESCRIBE_USER_GROUPS, () -> new DescribeUserGroupsHandler(broker));
+    apis.registerLazily(ApiKey.EXPLAIN_ACCESS, () -> new ExplainAccessHandler(broker));
   }
 
   /**

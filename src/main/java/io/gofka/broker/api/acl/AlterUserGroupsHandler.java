@@ -4,13 +4,10 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AlterUserGroupsRequest;
-import io.gofka.protocol.message.AlterUserGroupsResponse;
 import io.vertx.core.Future;
 
 /** AlterUserGroups, Gofka's own key 20040, version 0: change the members of user groups. */
@@ -26,12 +23,5 @@ final class AlterUserGroupsHandler implements ApiHandler<AlterUserGroupsRequest>
     AclApis.require(broker, context, Operation.ALTER);
     EarlierControllers.checkUserGroups(broker.image().get());
     return AclApis.change(broker, context, Commands.ALTER_USER_GROUPS, request);
-  }
-
-  @Override
-  public ApiMessage errorResponse(AlterUserGroupsRequest request, ApiException error) {
-    return new AlterUserGroupsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

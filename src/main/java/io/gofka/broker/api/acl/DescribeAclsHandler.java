@@ -4,13 +4,11 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.AclMessages;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.acl.AclFilter;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeAclsRequest;
 import io.gofka.protocol.message.DescribeAclsResponse;
 import io.gofka.protocol.message.DescribeAclsResponse.AclDescription;
@@ -80,12 +78,5 @@ final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest> {
                   .permissionType(acl.permissionType()));
     }
     return new DescribeAclsResponse().errorMessage(null).resources(resources);
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeAclsRequest request, ApiException error) {
-    return new DescribeAclsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,10 +4,8 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeUserGroupsRequest;
 import io.gofka.protocol.message.DescribeUserGroupsResponse;
 import io.gofka.protocol.message.DescribeUserGroupsResponse.DescribedUserGroup;
@@ -37,12 +35,5 @@ final class DescribeUserGroupsHandler implements ApiHandler<DescribeUserGroupsRe
             (name, users) ->
                 response.groups().add(new DescribedUserGroup().name(name).users(users)));
     return response;
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeUserGroupsRequest request, ApiException error) {
-    return new DescribeUserGroupsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

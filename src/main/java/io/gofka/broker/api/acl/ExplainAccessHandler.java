@@ -13,7 +13,6 @@ import io.gofka.platform.security.Verdict;
 import io.gofka.platform.security.acl.AccessQuestion;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.PatternType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ExplainAccessRequest;
 import io.gofka.protocol.message.ExplainAccessResponse;
 import io.gofka.protocol.message.ExplainAccessResponse.DecidingAcl;
@@ -78,12 +77,5 @@ final class ExplainAccessHandler implements ApiHandler<ExplainAccessRequest> {
         .operation(acl.operation().code())
         .resourceName(acl.name())
         .prefixed(acl.pattern() == PatternType.PREFIXED);
-  }
-
-  @Override
-  public ApiMessage errorResponse(ExplainAccessRequest request, ApiException error) {
-    return new ExplainAccessResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -11,7 +11,6 @@ import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.ClaimBucketResponse;
 import io.gofka.protocol.message.ClaimBucketResponse.ForeignMark;
@@ -66,12 +65,5 @@ public final class ClaimBucketHandler implements ApiHandler<ClaimBucketRequest> 
       response.unused().add(uploads.sizeBytes(it.sizeBytes()).latestMs(it.latestMs()));
     }
     return Reply.of(response);
-  }
-
-  @Override
-  public ApiMessage errorResponse(ClaimBucketRequest request, ApiException error) {
-    return new ClaimBucketResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,12 +4,10 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.aside.SetAsideAddresses.FolderPath;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DeleteSetAsideRequest;
 import io.gofka.protocol.message.DeleteSetAsideResponse;
 import io.vertx.core.Future;
@@ -39,12 +37,5 @@ public final class DeleteSetAsideHandler implements ApiHandler<DeleteSetAsideReq
               return broker.bus().request(SetAsideAddresses.SET_ASIDE_DELETE, path);
             })
         .map(deleted -> Reply.of(new DeleteSetAsideResponse()));
-  }
-
-  @Override
-  public ApiMessage errorResponse(DeleteSetAsideRequest request, ApiException error) {
-    return new DeleteSetAsideResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -13,7 +13,6 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
@@ -154,12 +153,5 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
 
   private static DescribeClusterBroker node(int id, ClientEndpoint endpoint) {
     return new DescribeClusterBroker().brokerId(id).host(endpoint.host()).port(endpoint.port());
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeClusterRequest request, ApiException error) {
-    return new DescribeClusterResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,11 +4,8 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeNodesRequest;
-import io.gofka.protocol.message.DescribeNodesResponse;
 import io.vertx.core.Future;
 
 /**
@@ -28,12 +25,5 @@ public final class DescribeNodesHandler implements ApiHandler<DescribeNodesReque
     broker.requireOnCluster(
         context, request.detailsOf() == null ? Operation.DESCRIBE_CONFIGS : Operation.ALTER);
     return broker.bus().request(DescriptionAddresses.DESCRIBE_NODES, request).map(Reply::of);
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeNodesRequest request, ApiException error) {
-    return new DescribeNodesResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.Commands;
@@ -13,7 +12,6 @@ import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
@@ -136,12 +134,5 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
       response.topics().add(topic);
     }
     return response;
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeQuorumRequest request, ApiException error) {
-    return new DescribeQuorumResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -17,7 +17,6 @@ import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
@@ -99,12 +98,5 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
         .problem(it.problem())
         .manifestRead(it.isManifestRead())
         .borrowed(it.borrowedFolders());
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeTiersRequest request, ApiException error) {
-    return new DescribeTiersResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

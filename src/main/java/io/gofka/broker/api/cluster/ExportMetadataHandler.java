@@ -19,7 +19,6 @@ import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ExportMetadataRequest;
 import io.gofka.protocol.message.ExportMetadataResponse;
 import io.netty.buffer.Unpooled;
@@ -111,12 +110,5 @@ public final class ExportMetadataHandler implements ApiHandler<ExportMetadataReq
                   + " %s. Or set authorizer.class.name, and export as a user with Alter on the cluster.")
               .formatted(String.join(" and ", secrets), remedy));
     }
-  }
-
-  @Override
-  public ApiMessage errorResponse(ExportMetadataRequest request, ApiException error) {
-    return new ExportMetadataResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

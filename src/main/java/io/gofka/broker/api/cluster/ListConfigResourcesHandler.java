@@ -9,7 +9,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ListConfigResourcesRequest;
 import io.gofka.protocol.message.ListConfigResourcesResponse;
 import io.vertx.core.Future;
@@ -85,10 +84,5 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
               .filter(resource -> resource.type() == type)
               .map(ConfigResource::name);
     };
-  }
-
-  @Override
-  public ApiMessage errorResponse(ListConfigResourcesRequest request, ApiException error) {
-    return new ListConfigResourcesResponse().errorCode(error.errorCode().code());
   }
 }

@@ -4,14 +4,12 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.aside.SetAsideAddresses.DirectoryListing;
 import io.gofka.log.aside.SetAsideAddresses.ListFolders;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.aside.SetAsideNote;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ListSetAsideRequest;
 import io.gofka.protocol.message.ListSetAsideResponse;
 import io.gofka.protocol.message.ListSetAsideResponse.ListedFolder;
@@ -74,12 +72,5 @@ public final class ListSetAsideHandler implements ApiHandler<ListSetAsideRequest
         .explanation(note.reason().sentence())
         .timestampMs(note.timestampMs())
         .expiresAtMs(folder.expiresAtMs().orElse(-1));
-  }
-
-  @Override
-  public ApiMessage errorResponse(ListSetAsideRequest request, ApiException error) {
-    return new ListSetAsideResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,14 +4,12 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.log.aside.FolderPage;
 import io.gofka.log.aside.SetAsideAddresses;
 import io.gofka.log.aside.SetAsideAddresses.FolderPath;
 import io.gofka.log.aside.SetAsideAddresses.ReadFolder;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.ReadSetAsideResponse;
 import io.vertx.core.Future;
@@ -64,12 +62,5 @@ public final class ReadSetAsideHandler implements ApiHandler<ReadSetAsideRequest
                     .nextPosition(next.position())
                     .nextOffset(next.offset()))
         .orElse(response);
-  }
-
-  @Override
-  public ApiMessage errorResponse(ReadSetAsideRequest request, ApiException error) {
-    return new ReadSetAsideResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -16,7 +16,6 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.RestoreTopicResponse;
 import io.vertx.core.Future;
@@ -101,12 +100,5 @@ public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest
         .bus()
         .request(RestoreVerticle.BORROW, new Borrowing(broker.image().get().clusterId(), plan))
         .otherwise(failure -> List.of(Borrowing.warning("The old cluster", failure)));
-  }
-
-  @Override
-  public ApiMessage errorResponse(RestoreTopicRequest request, ApiException error) {
-    return new RestoreTopicResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -18,7 +18,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.VerifyTierRequest;
 import io.gofka.protocol.message.VerifyTierResponse;
 import io.gofka.protocol.message.VerifyTierResponse.ObjectProblem;
@@ -117,12 +116,5 @@ public final class VerifyTierHandler implements ApiHandler<VerifyTierRequest> {
         .startOffset(problem.startOffset())
         .endOffset(problem.endOffset())
         .detail(problem.detail());
-  }
-
-  @Override
-  public ApiMessage errorResponse(VerifyTierRequest request, ApiException error) {
-    return new VerifyTierResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,12 +4,10 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.message.LeaveGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.LeaveGroupRequest;
 import io.gofka.protocol.message.LeaveGroupResponse;
 import io.gofka.protocol.message.LeaveGroupResponse.MemberResponse;
@@ -77,10 +75,5 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest> {
             result.members().isEmpty()
                 ? result.error().code()
                 : result.members().get(0).error().code());
-  }
-
-  @Override
-  public ApiMessage errorResponse(LeaveGroupRequest request, ApiException error) {
-    return new LeaveGroupResponse().errorCode(error.errorCode().code());
   }
 }

@@ -4,12 +4,10 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.message.ListGroups;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ListGroupsRequest;
 import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
@@ -73,10 +71,5 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
     Set<String> lower = new HashSet<>();
     names.forEach(name -> lower.add(name.toLowerCase(Locale.ROOT)));
     return lower;
-  }
-
-  @Override
-  public ApiMessage errorResponse(ListGroupsRequest request, ApiException error) {
-    return new ListGroupsResponse().errorCode(error.errorCode().code());
   }
 }

@@ -5,7 +5,6 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.PartitionLookup;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.DeleteOffsets;
@@ -13,7 +12,6 @@ import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
@@ -80,10 +78,5 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
               }
               return Reply.of(response);
             });
-  }
-
-  @Override
-  public ApiMessage errorResponse(OffsetDeleteRequest request, ApiException error) {
-    return new OffsetDeleteResponse().errorCode(error.errorCode().code());
   }
 }

@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.Uuids;
 import io.gofka.log.message.DescribeDamage;
 import io.gofka.log.message.DescribeDamage.Damage;
@@ -13,7 +12,6 @@ import io.gofka.log.message.DescribeDamage.Unscrubbed;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeDamageRequest;
 import io.gofka.protocol.message.DescribeDamageResponse;
 import io.gofka.protocol.message.DescribeDamageResponse.ListedRange;
@@ -69,12 +67,5 @@ public final class DescribeDamageHandler implements ApiHandler<DescribeDamageReq
         .partition(log.partition().partition())
         .problem(log.problem())
         .damagedOffset(log.damagedOffset().orElse(-1));
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeDamageRequest request, ApiException error) {
-    return new DescribeDamageResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -13,7 +13,6 @@ import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.GiveUpRecordsRequest;
 import io.gofka.protocol.message.GiveUpRecordsRequest.ConfirmedRange;
 import io.gofka.protocol.message.GiveUpRecordsResponse;
@@ -85,12 +84,5 @@ public final class GiveUpRecordsHandler implements ApiHandler<GiveUpRecordsReque
                             .endOffset(it.endOffset())
                             .hasUnfittingCopy(lost.unfitting().contains(it)))
                 .toList());
-  }
-
-  @Override
-  public ApiMessage errorResponse(GiveUpRecordsRequest request, ApiException error) {
-    return new GiveUpRecordsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,11 +4,9 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ScrubLogs;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ScrubLogsRequest;
 import io.gofka.protocol.message.ScrubLogsResponse;
 import io.vertx.core.Future;
@@ -30,12 +28,5 @@ public final class ScrubLogsHandler implements ApiHandler<ScrubLogsRequest> {
     return new TopicShards(broker)
         .ask(LogAddresses.LOG_SCRUB, request.topic(), ScrubLogs::new)
         .map(begun -> Reply.of(new ScrubLogsResponse()));
-  }
-
-  @Override
-  public ApiMessage errorResponse(ScrubLogsRequest request, ApiException error) {
-    return new ScrubLogsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

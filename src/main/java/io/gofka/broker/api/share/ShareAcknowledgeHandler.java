@@ -11,7 +11,6 @@ import io.gofka.common.PartitionId;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.coordinator.share.session.SessionRequest;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ShareAcknowledgeRequest;
 import io.gofka.protocol.message.ShareAcknowledgeRequest.AcknowledgePartition;
 import io.gofka.protocol.message.ShareAcknowledgeRequest.AcknowledgeTopic;
@@ -123,12 +122,5 @@ public final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledg
                   .rack(node.rack().orElse(null)));
     }
     return response;
-  }
-
-  @Override
-  public ApiMessage errorResponse(ShareAcknowledgeRequest request, ApiException error) {
-    return new ShareAcknowledgeResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

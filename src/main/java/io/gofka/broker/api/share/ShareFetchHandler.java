@@ -16,7 +16,6 @@ import io.gofka.coordinator.share.partition.message.AcquireRecords.Limits;
 import io.gofka.coordinator.share.partition.message.AcquireRecords.Mode;
 import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.coordinator.share.session.SessionRequest;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ShareFetchRequest;
 import io.gofka.protocol.message.ShareFetchRequest.FetchPartition;
 import io.gofka.protocol.message.ShareFetchRequest.FetchTopic;
@@ -207,12 +206,5 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
     response
         .responses()
         .forEach(topic -> topic.partitions().forEach(partition -> partition.records().release()));
-  }
-
-  @Override
-  public ApiMessage errorResponse(ShareFetchRequest request, ApiException error) {
-    return new ShareFetchResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

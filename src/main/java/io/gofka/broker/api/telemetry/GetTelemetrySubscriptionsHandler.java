@@ -10,9 +10,7 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.telemetry.OtlpMetrics;
 import io.gofka.broker.telemetry.RequestedMetrics;
 import io.gofka.broker.telemetry.TelemetryAddresses;
-import io.gofka.common.ApiException;
 import io.gofka.common.Uuids;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.GetTelemetrySubscriptionsRequest;
 import io.gofka.protocol.message.GetTelemetrySubscriptionsResponse;
 import io.gofka.protocol.record.compression.Codec;
@@ -65,10 +63,5 @@ public final class GetTelemetrySubscriptionsHandler
         .filter(OtlpMetrics::canInflate)
         .map(codec -> (byte) codec.id())
         .toList();
-  }
-
-  @Override
-  public ApiMessage errorResponse(GetTelemetrySubscriptionsRequest request, ApiException error) {
-    return new GetTelemetrySubscriptionsResponse().errorCode(error.errorCode().code());
   }
 }

@@ -9,8 +9,6 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.telemetry.MetricsPush;
 import io.gofka.broker.telemetry.TelemetryAddresses;
-import io.gofka.common.ApiException;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.PushTelemetryRequest;
 import io.gofka.protocol.message.PushTelemetryResponse;
 import io.netty.buffer.ByteBuf;
@@ -51,10 +49,5 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
     long mostBytes = broker.config().get().get(TELEMETRY_MAX_BYTES) + 1L;
     int bytes = (int) Math.min(metrics.readableBytes(), mostBytes);
     return ByteBuffer.wrap(ByteBufUtil.getBytes(metrics, metrics.readerIndex(), bytes));
-  }
-
-  @Override
-  public ApiMessage errorResponse(PushTelemetryRequest request, ApiException error) {
-    return new PushTelemetryResponse().errorCode(error.errorCode().code());
   }
 }

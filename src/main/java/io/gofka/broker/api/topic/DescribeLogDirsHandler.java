@@ -6,7 +6,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
@@ -18,7 +17,6 @@ import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogDirs;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeLogDirsRequest;
 import io.gofka.protocol.message.DescribeLogDirsResponse;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -153,10 +151,5 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
       }
     }
     return volumes;
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeLogDirsRequest request, ApiException error) {
-    return new DescribeLogDirsResponse().errorCode(error.errorCode().code());
   }
 }

@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Commands;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -47,12 +46,5 @@ public final class ElectByLogsHandler implements ApiHandler<ElectByLogsRequest> 
                 it ->
                     broker.mayQuietly(context, Operation.DESCRIBE, ResourceType.TOPIC, it.topic()))
             .toList());
-  }
-
-  @Override
-  public ElectByLogsResponse errorResponse(ElectByLogsRequest request, ApiException error) {
-    return new ElectByLogsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

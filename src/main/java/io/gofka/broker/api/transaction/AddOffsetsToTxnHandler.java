@@ -5,7 +5,6 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.CoordinatorTopics;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
@@ -16,7 +15,6 @@ import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AddOffsetsToTxnRequest;
 import io.gofka.protocol.message.AddOffsetsToTxnResponse;
 import io.vertx.core.Future;
@@ -75,10 +73,5 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
         .bus()
         .request(TransactionAddresses.TRANSACTION_PARTITIONS, add)
         .map(errors -> errors.get(0));
-  }
-
-  @Override
-  public ApiMessage errorResponse(AddOffsetsToTxnRequest request, ApiException error) {
-    return new AddOffsetsToTxnResponse().errorCode(error.errorCode().code());
   }
 }

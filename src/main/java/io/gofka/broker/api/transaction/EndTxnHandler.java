@@ -4,14 +4,12 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.EndTransaction;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.EndTxnRequest;
 import io.gofka.protocol.message.EndTxnResponse;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -58,10 +56,5 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
                         .errorCode(TransactionApis.code(result.error(), context, FIRST_WITH_FENCED))
                         .producerId(result.producer().producerId())
                         .producerEpoch(result.producer().epoch())));
-  }
-
-  @Override
-  public ApiMessage errorResponse(EndTxnRequest request, ApiException error) {
-    return new EndTxnResponse().errorCode(error.errorCode().code());
   }
 }

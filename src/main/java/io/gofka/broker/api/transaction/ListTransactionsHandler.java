@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.coordinator.transaction.ListTransactions;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.coordinator.transaction.TransactionDescription;
@@ -12,7 +11,6 @@ import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.platform.config.NamePattern;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ListTransactionsRequest;
 import io.gofka.protocol.message.ListTransactionsResponse;
 import io.vertx.core.Future;
@@ -95,10 +93,5 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         .transactionalId(found.transactionalId())
         .producerId(found.producer().producerId())
         .transactionState(found.state().toString());
-  }
-
-  @Override
-  public ApiMessage errorResponse(ListTransactionsRequest request, ApiException error) {
-    return new ListTransactionsResponse().errorCode(error.errorCode().code());
   }
 }

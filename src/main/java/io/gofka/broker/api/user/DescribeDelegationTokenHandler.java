@@ -4,13 +4,11 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.Principal;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.sasl.TokenKey;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeDelegationTokenRequest;
 import io.gofka.protocol.message.DescribeDelegationTokenResponse;
 import io.gofka.protocol.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
@@ -101,10 +99,5 @@ final class DescribeDelegationTokenHandler implements ApiHandler<DescribeDelegat
         : described
             .tokenRequesterPrincipalType(requester.type())
             .tokenRequesterPrincipalName(requester.name());
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeDelegationTokenRequest request, ApiException error) {
-    return new DescribeDelegationTokenResponse().errorCode(error.errorCode().code());
   }
 }

@@ -1,8 +1,8 @@
 package io.gofka.balancing;
 
 import io.gofka.common.Counts;
+import io.gofka.common.Words;
 import java.util.Collection;
-import java.util.stream.Collectors;
 
 /** Parts of the sentences in events. */
 final class Wording {
@@ -17,12 +17,7 @@ final class Wording {
 
   /** The first few items, and how many more there are. */
   static String some(Collection<?> items) {
-    int count = items.size() > MAX_NAMED + 1 ? MAX_NAMED : items.size();
-    String named =
-        items.stream().limit(count).map(String::valueOf).collect(Collectors.joining(", "));
-    return items.size() > count
-        ? named + " and " + Counts.text(items.size() - count) + " more"
-        : named;
+    return Words.list(items, items.size() > MAX_NAMED + 1 ? MAX_NAMED : items.size());
   }
 
   static String duration(long ms) {

@@ -8,6 +8,7 @@ import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -64,8 +65,7 @@ public record CommandError(String code, String message, String hint) {
 
   public static CommandError of(Fault fault) {
     String text = fault.message();
-    return new CommandError(
-        fault.code().toString(), Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
+    return new CommandError(fault.code().toString(), Words.capital(text) + ".");
   }
 
   private static CommandError ofRegistry(RegistryException refusal) {

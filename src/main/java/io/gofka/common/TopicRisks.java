@@ -15,7 +15,7 @@ public final class TopicRisks {
   public static final List<String> SETTINGS =
       Stream.of(TopicRisk.values()).map(TopicRisk::setting).distinct().toList();
 
-  /** As a local retention. */
+  /** A local retention of -2 means the total retention. */
   private static final long SAME_AS_TOTAL = -2;
 
   private static final String POLICY = TopicRisk.DELETION.setting();

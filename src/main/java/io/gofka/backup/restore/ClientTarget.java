@@ -6,6 +6,7 @@ import io.gofka.client.Position;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -31,7 +32,6 @@ import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
 import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.tools.admin.Tools;
-import io.gofka.tools.doctor.Words;
 import io.netty.buffer.ByteBuf;
 import io.smallrye.mutiny.Uni;
 import java.util.EnumSet;
@@ -173,7 +173,7 @@ public final class ClientTarget implements RestoreTarget {
     } catch (GofkaException.Refused | GofkaException.AccessDenied refused) {
       throw hasCode(refused, ErrorCode.NON_EMPTY_GROUP)
           ? refused
-          : new Refusal(Words.reason(refused));
+          : new Refusal(Failures.reason(refused));
     }
   }
 

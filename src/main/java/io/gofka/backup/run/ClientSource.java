@@ -7,6 +7,7 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -23,7 +24,6 @@ import io.gofka.protocol.message.HoldCommitsRequest;
 import io.gofka.protocol.message.HoldCommitsResponse;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.admin.TopicListing;
-import io.gofka.tools.doctor.Words;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class ClientSource implements BackupSource {
             new OffsetLookup(cluster, stable, Optional.of(calls.connections()))
                 .latest(partitions)
                 .map(Listing::of)
-                .otherwise(failure -> Listing.failed(Words.reason(failure))));
+                .otherwise(failure -> Listing.failed(Failures.reason(failure))));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gofka.chaos.area;
 
+import io.gofka.common.Words;
 import io.gofka.dashboard.cluster.NodeState;
 import java.util.Locale;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class FaultWords {
   /** What is tried, as the title of a story: “Kill, broker 2, 10 s”. */
   static String order(FaultOrder order, Map<String, NodeState> nodes) {
     String kind = order.kind().word().replace('-', ' ');
-    String first = kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1);
+    String first = Words.capital(kind);
     String where = ", " + NodeNames.of(nodes, order.node());
     if (order.kind() == FaultKind.DAMAGE_RECORD) {
       return first + where;
@@ -78,12 +79,12 @@ final class FaultWords {
       case "in" -> cut ? name + " hears nothing from " + other : name + " hears late from " + other;
       case "out" ->
           cut
-              ? other(other)
+              ? Words.capital(other)
                   + " "
                   + (fault.other().isEmpty() ? "hear" : "hears")
                   + " nothing from "
                   + NodeNames.of(nodes, fault.node())
-              : other(other)
+              : Words.capital(other)
                   + " "
                   + (fault.other().isEmpty() ? "hear" : "hears")
                   + " late from "
@@ -93,10 +94,6 @@ final class FaultWords {
               ? name + " " + verb + " cut off from " + other
               : name + " " + verb + " slowly connected to " + other;
     };
-  }
-
-  private static String other(String name) {
-    return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
   }
 
   private static String name(SeenFault fault, Map<String, NodeState> nodes) {

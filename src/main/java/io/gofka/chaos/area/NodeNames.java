@@ -1,8 +1,8 @@
 package io.gofka.chaos.area;
 
 import io.gofka.common.Role;
+import io.gofka.common.Words;
 import io.gofka.dashboard.cluster.NodeState;
-import java.util.Locale;
 import java.util.Map;
 
 /** How sentences name nodes: “broker 2”, “controller 11”. */
@@ -22,8 +22,6 @@ final class NodeNames {
   /** The same for the begin of a sentence. */
   static String first(Map<String, NodeState> nodes, String nodeId) {
     String name = of(nodes, nodeId);
-    return nodes.containsKey(nodeId)
-        ? name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1)
-        : name;
+    return nodes.containsKey(nodeId) ? Words.capital(name) : name;
   }
 }

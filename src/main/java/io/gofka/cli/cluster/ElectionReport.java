@@ -2,7 +2,7 @@ package io.gofka.cli.cluster;
 
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
-import io.gofka.tools.doctor.Words;
+import io.gofka.common.Words;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.Election.Replica;
 import io.vertx.core.json.JsonArray;

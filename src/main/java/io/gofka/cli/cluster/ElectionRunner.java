@@ -3,15 +3,16 @@ package io.gofka.cli.cluster;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.client.connection.Failures;
 import io.gofka.common.ApiException;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Words;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.doctor.WaitFindings;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.ElectionAdmin;
 import io.gofka.tools.election.ElectionAdmin.Preview;
@@ -67,7 +68,7 @@ final class ElectionRunner {
           new CommandError(
               "UNSUPPORTED",
               "--without needs a broker and an active controller of a Gofka release after 0.3.0: %s. Start the missing brokers. Apache Kafka and earlier releases otherwise offer only unclean.leader.election.enable, which loses records."
-                  .formatted(Words.reason(failure))));
+                  .formatted(Failures.reason(failure))));
     }
   }
 

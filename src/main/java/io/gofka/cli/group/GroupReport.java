@@ -9,6 +9,7 @@ import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.MeasuredLag;
 import io.gofka.common.Counts;
+import io.gofka.common.Words;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -203,7 +204,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
           Counts.text(partition.committedOffset()),
           number(partition.records()),
           age(partition.records(), partition.time()),
-          ids.get(0) + (ids.size() > 1 ? " and " + (ids.size() - 1) + " more" : ""));
+          Words.plainList(ids, 1));
     }
     table.print(out);
   }

@@ -4,6 +4,7 @@ import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
+import io.gofka.common.Words;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -72,8 +73,7 @@ record RetentionPreview(
   }
 
   private static String names(List<String> all) {
-    String shown = Printable.of(String.join(", ", all.subList(0, Math.min(all.size(), MAX_NAMES))));
-    return all.size() > MAX_NAMES ? shown + " and " + (all.size() - MAX_NAMES) + " more" : shown;
+    return Printable.of(Words.plainList(all, MAX_NAMES));
   }
 
   JsonObject json() {

@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.Counts;
+import io.gofka.common.Words;
 import io.gofka.tools.input.BadLineException;
 import io.gofka.tools.input.InputCheck;
 import io.vertx.core.json.JsonArray;
@@ -89,7 +90,7 @@ final class SendReport implements SendRun.Complaints {
   }
 
   private static String about(String place, String message) {
-    return Character.toUpperCase(place.charAt(0)) + place.substring(1) + ": " + message;
+    return Words.capital(place) + ": " + message;
   }
 
   private void print(CommandError error) {

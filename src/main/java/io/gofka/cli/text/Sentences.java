@@ -1,6 +1,6 @@
 package io.gofka.cli.text;
 
-import java.util.Locale;
+import io.gofka.common.Words;
 import java.util.regex.Pattern;
 
 /** Messages of the client as sentences. */
@@ -13,9 +13,7 @@ public final class Sentences {
 
   /** Begins with a capital letter, if that changes no name. */
   public static String begin(String message) {
-    return NO_NAME.matcher(message).matches()
-        ? message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1)
-        : message;
+    return NO_NAME.matcher(message).matches() ? Words.capital(message) : message;
   }
 
   /** A partition that a topic doesn't have, and those that it has. */

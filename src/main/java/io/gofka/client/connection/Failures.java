@@ -3,6 +3,7 @@ package io.gofka.client.connection;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import java.util.Objects;
 
 /** Turns the failures inside the client into those that users see. */
 public final class Failures {
@@ -81,5 +82,16 @@ public final class Failures {
               ? new GofkaException.Refused(message, code, keptCause)
               : new GofkaException.Unavailable(message, code, false, keptCause);
     };
+  }
+
+  /** The message of the original failure, without a full stop, for use inside a sentence. */
+  public static String reason(Throwable failure) {
+    Throwable cause = original(failure);
+    boolean isLate =
+        cause instanceof java.util.concurrent.TimeoutException
+            || cause instanceof io.smallrye.mutiny.TimeoutException;
+    return isLate
+        ? "no answer in time"
+        : Objects.requireNonNullElse(cause.getMessage(), cause.toString()).replaceFirst("\\.$", "");
   }
 }

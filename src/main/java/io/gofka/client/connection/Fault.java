@@ -4,11 +4,11 @@ import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Words;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A part of the cluster that is missing, so that waiting some seconds longer wouldn't help.
@@ -111,13 +111,6 @@ public record Fault(ErrorCode code, String message, Set<TopicPartition> partitio
 
   /** The first partitions, and the number of the others. */
   public static String names(Collection<TopicPartition> partitions) {
-    return partitions.stream()
-            .sorted()
-            .limit(MAX_NAMED)
-            .map(TopicPartition::toString)
-            .collect(Collectors.joining(", "))
-        + (partitions.size() > MAX_NAMED
-            ? " and " + (partitions.size() - MAX_NAMED) + " more"
-            : "");
+    return Words.plainList(partitions.stream().sorted().toList(), MAX_NAMED);
   }
 }

@@ -7,6 +7,7 @@ import static io.gofka.schema.RegistryException.NOT_PERMITTED;
 import static io.gofka.schema.RegistryException.SCHEMA_NOT_FOUND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.common.Words;
 import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
 import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.schema.Compatibility;
@@ -432,9 +433,7 @@ final class Registrations {
 
   private static String inWords(String why, Sides sides) {
     String text = "%s can't read what %s writes: %s".formatted(sides.reader(), sides.writer(), why);
-    return Character.toUpperCase(text.charAt(0))
-        + text.substring(1)
-        + (text.endsWith(".") ? "" : ".");
+    return Words.sentence(text);
   }
 
   private String text(ParsedSchema schema) {

@@ -6,9 +6,9 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 
 /** What users are told when something fails. */
@@ -97,9 +97,7 @@ public final class Failures {
 
   /** The message of a failure, with a capital letter and a full stop. */
   public static String sentence(Throwable cause) {
-    String text = String.valueOf(cause.getMessage()).trim();
-    String begun = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-    return begun.endsWith(".") ? begun : begun + ".";
+    return Words.sentence(String.valueOf(cause.getMessage()).trim());
   }
 
   private static Refused refused(Refused.Kind kind, Optional<ErrorCode> code, String message) {

@@ -7,7 +7,7 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.message.WriteChecks;
-import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Failures;
@@ -58,7 +58,7 @@ public final class ProxyProducer {
     this.checks =
         new WriteChecks(
             context.cluster(),
-            new Standards(
+            new TopicDefaults(
                 context.cluster(), new ClientAnswers(context.client()), context.logins().rule()));
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.metadata.controller;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Words;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.slf4j.event.Level;
 
 /**
@@ -103,12 +103,6 @@ public record LostLogs(
   }
 
   private String names() {
-    String some =
-        emptied.stream()
-            .limit(MAX_NAMES)
-            .map(TopicPartition::toString)
-            .collect(Collectors.joining(", "));
-    int more = emptied.size() - MAX_NAMES;
-    return more > 0 ? some + " and " + more + " more" : some;
+    return Words.plainList(emptied, MAX_NAMES);
   }
 }

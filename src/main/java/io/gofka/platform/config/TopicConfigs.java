@@ -37,7 +37,7 @@ public final class TopicConfigs {
                   || ((List<?>) value)
                       .stream().allMatch(item -> REPLICAS.matcher((String) item).matches()));
 
-  /** As a local retention: the same as the total one. */
+  /** A local retention of -2 means the total retention. */
   static final long SAME_AS_TOTAL = -2;
 
   private static final KeySection TOPIC_KEYS = new KeySection("Topics");

@@ -6,7 +6,6 @@ import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.tools.doctor.Words;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +59,7 @@ public record BrokerSurvey(String consequence, String whenUnsupported) {
       return fault(brokerId, ErrorCode.UNSUPPORTED_VERSION, whenUnsupported);
     }
     if (cause instanceof ApiException refused) {
-      return fault(brokerId, refused.errorCode(), Words.reason(refused));
+      return fault(brokerId, refused.errorCode(), Failures.reason(refused));
     }
     return fault(
         brokerId,
@@ -69,7 +68,7 @@ public record BrokerSurvey(String consequence, String whenUnsupported) {
             .map(Fault::message)
             .orElse(
                 "broker %s doesn't answer (%s); check that it runs"
-                    .formatted(brokerId, Words.reason(cause))));
+                    .formatted(brokerId, Failures.reason(cause))));
   }
 
   public Fault fault(int brokerId, ErrorCode code, String why) {

@@ -1,5 +1,6 @@
 package io.gofka.tools.doctor;
 
+import io.gofka.common.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.gofka.tools.doctor;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.common.WaitReason;
+import io.gofka.common.Words;
 import io.gofka.tools.election.Election;
 import io.gofka.tools.election.Election.LogState;
 import java.util.ArrayList;

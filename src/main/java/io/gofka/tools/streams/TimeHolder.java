@@ -1,5 +1,6 @@
 package io.gofka.tools.streams;
 
+import io.gofka.common.Words;
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.InstanceReport;
@@ -74,11 +75,9 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
 
   /** Such as {@code orders-2 holds time back, also for by-customer: it is stuck}. */
   public String sentence() {
-    int named = Math.min(alsoFor.size(), 3);
     return task.id()
         + " holds time back"
-        + (named == 0 ? "" : ", also for " + String.join(", ", alsoFor.subList(0, named)))
-        + (named < alsoFor.size() ? " and " + (alsoFor.size() - named) + " more" : "")
+        + (alsoFor.isEmpty() ? "" : ", also for " + Words.plainList(alsoFor, 3))
         + ": "
         + waiting().orElse(cause.text);
   }

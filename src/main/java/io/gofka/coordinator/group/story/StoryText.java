@@ -1,6 +1,7 @@
 package io.gofka.coordinator.group.story;
 
 import io.gofka.common.GroupType;
+import io.gofka.common.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,8 +38,7 @@ public final class StoryText {
 
   private static String some(List<String> first, int all) {
     int shown = Math.min(first.size(), MAX_IN_LINE);
-    return String.join(", ", first.subList(0, shown))
-        + (all > shown ? " and " + (all - shown) + " more" : "");
+    return String.join(", ", first.subList(0, shown)) + Words.andMore(all - shown);
   }
 
   private static String epochWord(GroupType type) {

@@ -132,9 +132,9 @@ final class GroupMoves {
     if (place == null) {
       throw new Refused(
           undone
-              + " “"
+              + " Unknown position “"
               + wanted.text("to")
-              + "” is no place. There are start, end, time, offset and shift.");
+              + "”. Use start, end, time, offset or shift.");
     }
     if (place.needsValue() && value.isEmpty()) {
       throw new Refused(undone + " It isn’t known where to: fill in the number.");

@@ -3,7 +3,7 @@ package io.gofka.dashboard.area.message;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
-import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -112,7 +112,8 @@ public final class MessageArea implements Area {
     RecordQuestions questions = new RecordQuestions(context, client, batches, schemas);
     WriteChecks checks =
         new WriteChecks(
-            context.cluster(), new Standards(context.cluster(), client, context.logins().rule()));
+            context.cluster(),
+            new TopicDefaults(context.cluster(), client, context.logins().rule()));
     ResultSteps steps = new ResultSteps(context, budget, schemas);
     return Stream.of(
             List.of(steer, batches, facts.markersCall(), ExportCall.of(steps), schemas.call()),

@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.send.Murmur2;
-import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.PartitionImage;
@@ -17,9 +17,9 @@ import java.util.OptionalLong;
 /** Tells at once why a record can't be written, where the client would try for two minutes. */
 public final class WriteChecks {
   private final Cluster cluster;
-  private final Standards defaults;
+  private final TopicDefaults defaults;
 
-  public WriteChecks(Cluster cluster, Standards defaults) {
+  public WriteChecks(Cluster cluster, TopicDefaults defaults) {
     this.cluster = cluster;
     this.defaults = defaults;
   }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.node;
 
+import io.gofka.common.Words;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedRaft;
 import io.gofka.dashboard.report.ReportedRaft.Election;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -47,11 +47,6 @@ final class Elections {
               "(?<![\\w.-])" + Pattern.quote(node.nodeId()) + "(?![\\w-])",
               "controller " + node.id());
     }
-    if (sentence.isEmpty()) {
-      return sentence;
-    }
-    return sentence.substring(0, 1).toUpperCase(Locale.ROOT)
-        + sentence.substring(1)
-        + (sentence.endsWith(".") ? "" : ".");
+    return Words.sentence(sentence);
   }
 }

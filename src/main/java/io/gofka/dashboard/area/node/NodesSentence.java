@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.node;
 
+import io.gofka.common.Words;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedDisk;
 import io.gofka.dashboard.report.ReportedSetAside;
@@ -51,10 +52,10 @@ record NodesSentence(String said, String rest) {
     NodeTrouble first = troubles.get(0);
     return troubles.size() == 1
         ? new NodesSentence(
-            capital(first.who()) + " needs a look.", "It " + rest(first) + "." + others)
+            Words.capital(first.who()) + " needs a look.", "It " + rest(first) + "." + others)
         : new NodesSentence(
             troubles.size() + " of " + count + " nodes need a look.",
-            capital(first.sentence()) + ".");
+            Words.capital(first.sentence()) + ".");
   }
 
   private static String rest(NodeTrouble trouble) {
@@ -98,9 +99,5 @@ record NodesSentence(String said, String rest) {
                     fullest.node().toLowerCase(Locale.ROOT),
                     fullest.disk().free() / GB))
         .orElse("");
-  }
-
-  private static String capital(String text) {
-    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 }

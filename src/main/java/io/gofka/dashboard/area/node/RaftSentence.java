@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.node;
 
+import io.gofka.common.Words;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -36,8 +36,7 @@ record RaftSentence(String said, String rest) {
     if (!troubles.isEmpty()) {
       String sentence = troubles.get(0).sentence();
       int answer = voters - troubles.size();
-      return sentence.substring(0, 1).toUpperCase(Locale.ROOT)
-          + sentence.substring(1)
+      return Words.capital(sentence)
           + "; "
           + answer
           + " of "

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.now;
 
 import io.gofka.common.DiskHealth;
+import io.gofka.common.Words;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
@@ -82,7 +83,7 @@ record Health(
       return new Health(
               worse(now, Level.BAD),
               partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
-              cause(now).map(Health::capital).orElse("No replica that is in sync can be reached")
+              cause(now).map(Words::capital).orElse("No replica that is in sync can be reached")
                   + ".")
           .withManual("troubleshooting#a-partition-has-no-leader");
     }
@@ -135,7 +136,7 @@ record Health(
             ? (worst.records() == 1
                 ? "1 record waits"
                 : "Up to " + number(worst.records()) + " records wait")
-            : capital(trouble.detail());
+            : Words.capital(trouble.detail());
     return new Health(Level.WARN, first, detail + "." + others + " " + said, named, manual)
         .withManual("dashboard#warnings-about-groups");
   }
@@ -196,7 +197,9 @@ record Health(
       return this;
     }
     String first =
-        capital(list(brokers)) + (brokers.size() == 1 ? " has" : " have") + " damaged records.";
+        Words.capital(list(brokers))
+            + (brokers.size() == 1 ? " has" : " have")
+            + " damaged records.";
     return level == Level.OK
         ? new Health(
                 Level.BAD, first, "Reads of these records fail. The page Doctor names the offsets.")
@@ -279,7 +282,7 @@ record Health(
       return new Health(
           Level.WARN,
           "Every partition has a leader.",
-          capital(list(now.recovering()))
+          Words.capital(list(now.recovering()))
               + (now.recovering().size() == 1 ? " is" : " are")
               + " catching up; until then "
               + who.toLowerCase(Locale.ROOT)
@@ -304,7 +307,9 @@ record Health(
                 : "All " + number(placement.partitions()) + " partitions are healthy.";
     if (!now.troubles().isEmpty()) {
       return new Health(
-              worse(now, Level.WARN), said, capital(causeOf(now.troubles()).orElseThrow()) + ".")
+              worse(now, Level.WARN),
+              said,
+              Words.capital(causeOf(now.troubles()).orElseThrow()) + ".")
           .withManual("cluster#when-nodes-fail");
     }
     String answers = now.brokers() == 1 ? "The broker answers." : "Every broker answers.";
@@ -376,9 +381,5 @@ record Health(
     return names.size() < 3
         ? String.join(" and ", names)
         : names.get(0) + " and " + (names.size() - 1) + " more brokers";
-  }
-
-  private static String capital(String text) {
-    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 }

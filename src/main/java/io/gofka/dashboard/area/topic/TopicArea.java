@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 public final class TopicArea implements Area {
   private final DashboardContext context;
   private final TopicIndex index;
-  private final Standards standards;
+  private final TopicDefaults defaults;
   private final ClientAnswers client;
 
   public TopicArea(DashboardContext context) {
     this.context = context;
     this.index = new TopicIndex(context.cluster());
     this.client = new ClientAnswers(context.client());
-    this.standards = new Standards(context.cluster(), client, context.logins().rule());
+    this.defaults = new TopicDefaults(context.cluster(), client, context.logins().rule());
   }
 
   @Override
@@ -37,24 +37,20 @@ public final class TopicArea implements Area {
             "topics",
             Permission.NONE,
             ViewType.SLOW_MS,
-            withStandards(
+            withDefaults(
                 query ->
                     new TopicsView(
-                        context.cluster(),
-                        index,
-                        standards,
-                        TopicOrder.of(query),
-                        query.caller()))),
+                        context.cluster(), index, defaults, TopicOrder.of(query), query.caller()))),
         ViewType.personal(
             "topic",
             Permission.onTopic(Operation.DESCRIBE),
             ViewType.SLOW_MS,
-            withStandards(
+            withDefaults(
                 query ->
                     new TopicView(
                         context.cluster(),
                         context.lags(),
-                        standards,
+                        defaults,
                         query.requiredText("topic"),
                         PartitionOrder.of(query),
                         query.caller()))),
@@ -71,13 +67,13 @@ public final class TopicArea implements Area {
     return () -> RecordJson.of(ValidatedTopic.LastReasons.of(context.cluster(), topic));
   }
 
-  private Function<Query, View> withStandards(Function<Query, View> opener) {
+  private Function<Query, View> withDefaults(Function<Query, View> opener) {
     return query -> {
       View view = opener.apply(query);
       return new View() {
         @Override
         public JsonObject show() {
-          standards.renew();
+          defaults.renew();
           return view.show();
         }
 
@@ -102,9 +98,9 @@ public final class TopicArea implements Area {
   @Override
   public List<Call> calls() {
     return Stream.of(
-            new TopicQuestions(context.cluster(), context.lags(), index, standards).calls(),
+            new TopicQuestions(context.cluster(), context.lags(), index, defaults).calls(),
             new TopicCommands(context.cluster(), client).calls(),
-            new TopicSettings(context.cluster(), client, standards).calls())
+            new TopicSettings(context.cluster(), client, defaults).calls())
         .flatMap(List::stream)
         .toList();
   }

@@ -32,13 +32,13 @@ final class TopicQuestions {
   private final Cluster cluster;
   private final GroupLags lags;
   private final TopicIndex index;
-  private final Standards standards;
+  private final TopicDefaults defaults;
 
-  TopicQuestions(Cluster cluster, GroupLags lags, TopicIndex index, Standards standards) {
+  TopicQuestions(Cluster cluster, GroupLags lags, TopicIndex index, TopicDefaults defaults) {
     this.cluster = cluster;
     this.lags = lags;
     this.index = index;
-    this.standards = standards;
+    this.defaults = defaults;
   }
 
   List<Call> calls() {
@@ -58,7 +58,7 @@ final class TopicQuestions {
                     new TopicsView(
                         cluster,
                         index,
-                        standards,
+                        defaults,
                         TopicOrder.of(query(asked, "q", "own")),
                         asked.caller()))),
         question(
@@ -76,7 +76,7 @@ final class TopicQuestions {
                   new TopicView(
                       cluster,
                       lags,
-                      standards,
+                      defaults,
                       topic,
                       PartitionOrder.of(query(asked)),
                       asked.caller()));

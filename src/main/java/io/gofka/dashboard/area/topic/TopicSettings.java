@@ -26,12 +26,12 @@ final class TopicSettings {
 
   private final Cluster cluster;
   private final ClientAnswers client;
-  private final Standards standards;
+  private final TopicDefaults defaults;
 
-  TopicSettings(Cluster cluster, ClientAnswers client, Standards standards) {
+  TopicSettings(Cluster cluster, ClientAnswers client, TopicDefaults defaults) {
     this.cluster = cluster;
     this.client = client;
-    this.standards = standards;
+    this.defaults = defaults;
   }
 
   List<Call> calls() {
@@ -98,7 +98,7 @@ final class TopicSettings {
             .put("value", setting.value().orElse(""))
             .put("source", setting.source().name())
             .put("about", setting.documentation());
-    standards.value(name).ifPresent(value -> shown.put("standard", value));
+    defaults.value(name).ifPresent(value -> shown.put("standard", value));
     if (MirrorOwnership.isCopied(cluster.image(), topic, name)) {
       shown.put("mirrored", true);
     }

@@ -39,7 +39,7 @@ final class TopicView implements View {
 
   private final Cluster cluster;
   private final Caller caller;
-  private final Standards standards;
+  private final TopicDefaults defaults;
   private final String name;
   private final PartitionOrder order;
   private final TopicUse use;
@@ -47,13 +47,13 @@ final class TopicView implements View {
   TopicView(
       Cluster cluster,
       GroupLags lags,
-      Standards standards,
+      TopicDefaults defaults,
       String name,
       PartitionOrder order,
       Caller caller) {
     this.caller = caller;
     this.cluster = cluster;
-    this.standards = standards;
+    this.defaults = defaults;
     this.name = name;
     this.order = order;
     this.use = new TopicUse(cluster, lags, name);
@@ -74,7 +74,7 @@ final class TopicView implements View {
   private void show(TopicImage topic, JsonObject state) {
     LeaderReports reports = new LeaderReports(cluster);
     TopicRow sums = TopicRow.of(cluster, topic, reports);
-    TopicConfig config = standards.topic(cluster.image().overrides(ConfigResource.topic(name)));
+    TopicConfig config = defaults.topic(cluster.image().overrides(ConfigResource.topic(name)));
     state
         .put("internal", topic.internal())
         .put("level", sums.health().level())

@@ -32,15 +32,15 @@ final class TopicsView implements View {
   private final Cluster cluster;
   private final Caller caller;
   private final TopicIndex index;
-  private final Standards standards;
+  private final TopicDefaults defaults;
   private final TopicOrder order;
 
   TopicsView(
-      Cluster cluster, TopicIndex index, Standards standards, TopicOrder order, Caller caller) {
+      Cluster cluster, TopicIndex index, TopicDefaults defaults, TopicOrder order, Caller caller) {
     this.caller = caller;
     this.cluster = cluster;
     this.index = index;
-    this.standards = standards;
+    this.defaults = defaults;
     this.order = order;
   }
 
@@ -145,7 +145,7 @@ final class TopicsView implements View {
   private JsonObject row(TopicRow row, LeaderReports reports) {
     TopicImage topic = row.topic();
     TopicConfig config =
-        standards.topic(cluster.image().overrides(ConfigResource.topic(topic.name())));
+        defaults.topic(cluster.image().overrides(ConfigResource.topic(topic.name())));
     JsonObject shown =
         new JsonObject()
             .put("partitions", topic.partitions().size())

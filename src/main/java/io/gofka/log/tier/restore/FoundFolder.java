@@ -2,6 +2,7 @@ package io.gofka.log.tier.restore;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Words;
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.restore.FoundPartition.Pieces;
 import io.gofka.metadata.image.DeletedFolder;
@@ -116,12 +117,11 @@ public final class FoundFolder {
     List<String> named =
         partitions.stream().filter(test).map(it -> Integer.toString(it.index())).toList();
     if (!named.isEmpty()) {
-      String shown = String.join(", ", named.subList(0, Math.min(named.size(), MAX_NAMED)));
-      String more = named.size() > MAX_NAMED ? " and " + (named.size() - MAX_NAMED) + " more" : "";
+      String shown = Words.plainList(named, MAX_NAMED);
       notes.add(
           named.size() == 1
               ? "Partition " + shown + " " + singular
-              : "Partitions " + shown + more + " " + plural);
+              : "Partitions " + shown + " " + plural);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.platform.security.audit;
 
 import io.gofka.common.Principal;
+import io.gofka.common.Words;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ public record AuditEntry(
       String next = shortened(text.apply(item), MAX_NAME_CHARACTERS);
       // Leaves room for the number of the others.
       if (shown == MAX_ITEMS || list.length() + next.length() > MAX_TEXT_CHARACTERS - 100) {
-        return list + " and " + (items.size() - shown) + " more";
+        return list + Words.andMore(items.size() - shown);
       }
       list.append(shown++ == 0 ? "" : ", ").append(next);
     }

@@ -8,13 +8,13 @@ import io.gofka.client.Setting.Source;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.DescribedSetting;
 import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.doctor.SecretValues;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts;
 import io.gofka.tools.doctor.cluster.FactReader;
 import io.smallrye.mutiny.Multi;
@@ -174,7 +174,7 @@ public final class BundleReader {
         .invoke(onAnswer)
         .replaceWithVoid()
         .onFailure()
-        .invoke(failure -> bundle.noteMissing(subject + ": " + Words.reason(failure) + "."))
+        .invoke(failure -> bundle.noteMissing(subject + ": " + Failures.reason(failure) + "."))
         .onFailure()
         .recoverWithNull();
   }

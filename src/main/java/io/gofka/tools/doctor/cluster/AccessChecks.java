@@ -1,6 +1,7 @@
 package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.Words;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedPort;
 import io.gofka.tools.admin.Acl;
@@ -10,7 +11,6 @@ import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
 import io.gofka.tools.doctor.PortKind;
-import io.gofka.tools.doctor.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

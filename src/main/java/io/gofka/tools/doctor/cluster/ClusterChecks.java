@@ -2,10 +2,10 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.client.OpenTransaction;
 import io.gofka.common.Counts;
+import io.gofka.common.Words;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
-import io.gofka.tools.doctor.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,13 +2,13 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.Counts;
 import io.gofka.common.DiskHealth;
+import io.gofka.common.Words;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import java.util.Comparator;
 import java.util.List;

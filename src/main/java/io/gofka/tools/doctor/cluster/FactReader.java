@@ -15,6 +15,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Words;
 import io.gofka.protocol.message.DescribeConfigsRequest;
 import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.gofka.protocol.message.DescribeConfigsResponse;
@@ -33,7 +34,6 @@ import io.gofka.tools.admin.TopicListing;
 import io.gofka.tools.admin.UserGroupAdmin;
 import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.aside.SetAsideAdmin;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.BrokerDefaults;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
 import io.gofka.tools.doctor.cluster.ClusterFacts.SharedSettings;
@@ -311,7 +311,7 @@ public final class FactReader {
         listed.value(),
         listed.faults().stream()
             .map(Fault::message)
-            .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
+            .map(text -> Words.capital(text) + ".")
             .toList());
   }
 
@@ -443,7 +443,7 @@ public final class FactReader {
         Failures.toUser(failure) instanceof GofkaException.AccessDenied && !right.isEmpty();
     return subject
         + " can't be read: "
-        + (isDenied ? "the user lacks " + right : Words.reason(failure))
+        + (isDenied ? "the user lacks " + right : Failures.reason(failure))
         + ".";
   }
 }

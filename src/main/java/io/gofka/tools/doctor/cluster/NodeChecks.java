@@ -2,6 +2,7 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Words;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.tools.admin.ClusterDescription;
@@ -13,7 +14,6 @@ import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.CertificateEnd;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
-import io.gofka.tools.doctor.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package io.gofka.tools.doctor.cluster;
 
+import io.gofka.common.Words;
 import io.gofka.tools.admin.Retention;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.Destinations;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.cluster.ClusterFacts.BrokerDefaults;
 import io.smallrye.mutiny.Uni;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gofka.tools.doctor.connection;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.Words;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
-import io.gofka.tools.doctor.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

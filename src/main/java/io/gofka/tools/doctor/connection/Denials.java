@@ -1,7 +1,7 @@
 package io.gofka.tools.doctor.connection;
 
+import io.gofka.common.Words;
 import io.gofka.tools.admin.Acl;
-import io.gofka.tools.doctor.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

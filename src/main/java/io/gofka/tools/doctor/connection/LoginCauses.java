@@ -6,9 +6,9 @@ import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Login;
 import io.gofka.common.HostPort;
+import io.gofka.common.Words;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
-import io.gofka.tools.doctor.Words;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
         new Obstacle(
             Check.LOGIN,
             kind.isDenied() ? Cause.LOGIN_REFUSED : Cause.NO_ANSWER,
-            Words.reason(failure) + ".",
+            Failures.reason(failure) + ".",
             "To test Kerberos alone, run kinit, and then kvno with the broker's principal. The"
                 + " broker's log says why it refuses a ticket."));
   }
@@ -101,7 +101,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
     return new Obstacle(
         Check.LOGIN,
         Cause.LOGIN_REFUSED,
-        Words.reason(failure) + ".",
+        Failures.reason(failure) + ".",
         security.login().filter(Login::isBearer).isPresent()
             ? "Check the token's issuer, audience and end, and where the client gets it. The"
                 + " broker's log says why it refuses a token."
@@ -113,7 +113,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
         Check.LOGIN,
         Cause.NO_ANSWER,
         "The broker at %s tells its API versions, but no metadata: %s."
-            .formatted(address, Words.reason(failure)),
+            .formatted(address, Failures.reason(failure)),
         (security.login().filter(Login::isBearer).isPresent()
                 ? "A likely cause is that the broker can't fetch the signing keys of the token's issuer; check its login.oauth.issuer and login.oauth.truststore. "
                 : "")

@@ -6,6 +6,7 @@ import io.gofka.client.Setting;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.Login;
 import io.gofka.client.connection.TopicLayout;
@@ -26,7 +27,6 @@ import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.connection.Intent.Operation;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
@@ -240,7 +240,7 @@ final class RightsCheck {
   }
 
   private static Finding unanswered(Check check, Throwable failure) {
-    return Finding.notChecked(check, "The question has failed: " + Words.reason(failure) + ".");
+    return Finding.notChecked(check, "The question has failed: " + Failures.reason(failure) + ".");
   }
 
   private <T> T await(Uni<T> answer) {

@@ -1,11 +1,12 @@
 package io.gofka.tools.doctor.connection;
 
+import io.gofka.client.connection.Failures;
 import io.gofka.common.HostPort;
 import io.gofka.common.TlsFailure;
+import io.gofka.common.Words;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.CertificateEnd;
 import io.gofka.tools.doctor.Check;
-import io.gofka.tools.doctor.Words;
 import io.gofka.tools.doctor.connection.PortProbes.OfferedTls;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
@@ -89,7 +90,7 @@ record TlsCauses(HostPort address, List<X509Certificate> own, OfferedTls offered
             .formatted(
                 address,
                 leaf.getIssuerX500Principal(),
-                TlsFailure.refusal(failure).orElseGet(() -> Words.reason(failure))),
+                TlsFailure.refusal(failure).orElseGet(() -> Failures.reason(failure))),
         "Name that CA's certificate in ssl.truststore.location, or with --tls-ca. The broker's key"
             + " store must contain the certificates of intermediate CAs.");
   }
@@ -132,7 +133,7 @@ record TlsCauses(HostPort address, List<X509Certificate> own, OfferedTls offered
     return new Obstacle(
         Check.TLS,
         Cause.TLS_MISMATCH,
-        "The TLS handshake with %s fails: %s.".formatted(address, Words.reason(failure)),
+        "The TLS handshake with %s fails: %s.".formatted(address, Failures.reason(failure)),
         "Compare ssl.enabled.protocols and ssl.cipher.suites of the client and the broker.");
   }
 }

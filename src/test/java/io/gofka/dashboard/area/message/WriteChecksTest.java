@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
@@ -25,7 +25,7 @@ class WriteChecksTest {
     cluster.image =
         Images.with(cluster.image, new TopicImage(new UUID(1, 1), "orders", partitions));
     cluster.topicDefaults = Optional.of(Map.of("min.insync.replicas", "2"));
-    WriteChecks checks = new WriteChecks(cluster, new Standards(cluster, null, null));
+    WriteChecks checks = new WriteChecks(cluster, new TopicDefaults(cluster, null, null));
 
     assertEquals(Optional.empty(), checks.ofPartition("orders", OptionalLong.of(0), null));
     assertEquals(

@@ -88,10 +88,9 @@ class MirroredTopicTest {
   }
 
   private JsonObject list(String query) {
-    var standards = new Standards(cluster, null, null);
+    var defaults = new TopicDefaults(cluster, null, null);
     var order = TopicOrder.of(Query.parse(query));
-    return new TopicsView(cluster, new TopicIndex(cluster), standards, order, Caller.ANYBODY)
-        .show();
+    return new TopicsView(cluster, new TopicIndex(cluster), defaults, order, Caller.ANYBODY).show();
   }
 
   private JsonObject mark(String topic) {
@@ -99,10 +98,9 @@ class MirroredTopicTest {
   }
 
   private JsonObject page(Caller caller) {
-    var standards = new Standards(cluster, null, null);
+    var defaults = new TopicDefaults(cluster, null, null);
     var order = PartitionOrder.of(Query.parse(""));
-    return new TopicView(cluster, new GroupLags(cluster), standards, "orders", order, caller)
-        .show();
+    return new TopicView(cluster, new GroupLags(cluster), defaults, "orders", order, caller).show();
   }
 
   private String headline() {

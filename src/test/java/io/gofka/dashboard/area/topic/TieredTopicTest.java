@@ -71,9 +71,9 @@ class TieredTopicTest {
   }
 
   private JsonObject page(String topic, Caller caller) {
-    var standards = new Standards(cluster, null, null);
+    var defaults = new TopicDefaults(cluster, null, null);
     var order = PartitionOrder.of(Query.parse(""));
-    return new TopicView(cluster, new GroupLags(cluster), standards, topic, order, caller).show();
+    return new TopicView(cluster, new GroupLags(cluster), defaults, topic, order, caller).show();
   }
 
   private JsonObject tiered() {

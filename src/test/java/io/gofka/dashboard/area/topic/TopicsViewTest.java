@@ -55,11 +55,11 @@ class TopicsViewTest {
   }
 
   private JsonObject shown(String query) {
-    Standards standards = new Standards(cluster, null, null);
+    TopicDefaults defaults = new TopicDefaults(cluster, null, null);
     return new TopicsView(
             cluster,
             new TopicIndex(cluster),
-            standards,
+            defaults,
             TopicOrder.of(Query.parse(query)),
             Caller.ANYBODY)
         .show();

@@ -1,7 +1,7 @@
 package io.gofka.coordinator.group.streams.topology;
 
+import io.gofka.common.Words;
 import java.util.Collection;
-import java.util.stream.Collectors;
 
 /** Something that a member learns with each heartbeat while it lasts. It is not an error. */
 public record Status(Code code, String detail) {
@@ -34,9 +34,6 @@ public record Status(Code code, String detail) {
 
   /** The first few, and how many more there are. */
   public static String summary(Collection<String> names) {
-    String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-    return names.size() > MAX_NAMES
-        ? first + " and " + (names.size() - MAX_NAMES) + " more"
-        : first;
+    return Words.plainList(names, MAX_NAMES);
   }
 }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What applies to topics that don't say otherwise, as the brokers are configured. */
-public final class Standards {
+/** The defaults of topics' settings, as the brokers are configured. */
+public final class TopicDefaults {
   private static final long LAST_MS = 60_000;
 
   /** Settings of brokers that provide the defaults of topics. */
@@ -39,7 +39,7 @@ public final class Standards {
   private Future<Void> learned = Future.succeededFuture();
   private long learnedAtMs = Long.MIN_VALUE / 2;
 
-  public Standards(Cluster cluster, ClientAnswers client, LoginRule login) {
+  public TopicDefaults(Cluster cluster, ClientAnswers client, LoginRule login) {
     this.login = login;
     this.cluster = cluster;
     this.client = client;

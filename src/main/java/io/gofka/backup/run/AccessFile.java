@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,7 +227,11 @@ final class AccessFile {
   /** A line break in a name must not end a comment of the file. */
   private static String ascii(String text) {
     return text.chars()
-        .mapToObj(it -> it < ' ' || it > '~' ? "\\u%04x".formatted(it) : Character.toString(it))
+        .mapToObj(
+            it ->
+                it < ' ' || it > '~'
+                    ? "\\u" + HexFormat.of().toHexDigits((char) it)
+                    : Character.toString(it))
         .collect(Collectors.joining());
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.Acl.Operation;
-import io.gofka.tools.admin.Acl.Type;
 import io.gofka.tools.admin.Quota;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.Kind;
@@ -22,15 +21,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AccessFileTest {
-  private static final Acl ANN_READS = acl("User:ann", true, Operation.READ, Type.TOPIC, "a");
-  private static final Acl ANN_WRITES = acl("User:ann", true, Operation.WRITE, Type.TOPIC, "a");
-  private static final Acl BOB_READS = acl("User:bob", true, Operation.READ, Type.TOPIC, "a");
-  private static final Acl ALL_DO_ALL = acl("User:*", true, Operation.ALL, Type.TOPIC, "b");
+  private static final Acl ANN_READS = acl("User:ann", true, Operation.READ, Acl.Type.TOPIC, "a");
+  private static final Acl ANN_WRITES = acl("User:ann", true, Operation.WRITE, Acl.Type.TOPIC, "a");
+  private static final Acl BOB_READS = acl("User:bob", true, Operation.READ, Acl.Type.TOPIC, "a");
+  private static final Acl ALL_DO_ALL = acl("User:*", true, Operation.ALL, Acl.Type.TOPIC, "b");
 
   private final AccessFile file = new AccessFile();
   private SavedAccess saved;
 
-  private static Acl acl(String who, boolean allows, Operation what, Type type, String prefix) {
+  private static Acl acl(String who, boolean allows, Operation what, Acl.Type type, String prefix) {
     return new Acl(who, "*", allows, what, type, prefix, true);
   }
 
@@ -75,10 +74,10 @@ class AccessFileTest {
     ClusterFile read =
         finish(
             ALL_DO_ALL,
-            acl("User:a", false, Operation.UNKNOWN, Type.TOPIC, "b"),
-            acl("User:b", false, Operation.READ, Type.UNKNOWN, "b"),
-            acl("no\ntype", true, Operation.READ, Type.TOPIC, "b"),
-            new Acl("User:d", "10.0.0.0/99", false, Operation.READ, Type.TOPIC, "b", false));
+            acl("User:a", false, Operation.UNKNOWN, Acl.Type.TOPIC, "b"),
+            acl("User:b", false, Operation.READ, Acl.Type.UNKNOWN, "b"),
+            acl("no\ntype", true, Operation.READ, Acl.Type.TOPIC, "b"),
+            new Acl("User:d", "10.0.0.0/99", false, Operation.READ, Acl.Type.TOPIC, "b", false));
     assertEquals(Set.of(ALL_DO_ALL), read.acls().keySet());
     assertNamed("User:a deny unknown", "User:b deny read on unknown", "no\\u000atype", "/99");
   }
@@ -86,7 +85,7 @@ class AccessFileTest {
   /** With ZooKeeper, an empty prefix matches every topic. */
   @Test
   void lostDenyTakesTheAclsWithItThatItOverrules() {
-    Acl deny = acl("User:ann", false, Operation.READ, Type.TOPIC, "");
+    Acl deny = acl("User:ann", false, Operation.READ, Acl.Type.TOPIC, "");
     ClusterFile read = finish(ANN_READS, ANN_WRITES, BOB_READS, ALL_DO_ALL, deny);
     assertEquals(Set.of(ANN_WRITES, BOB_READS), read.acls().keySet());
     assertNamed(deny.text(), ANN_READS.text(), ALL_DO_ALL.text());
@@ -95,7 +94,7 @@ class AccessFileTest {
   @Test
   void denyForAUserGroupWithUnknownMembersIsAsGoodAsLost() {
     file.onUnreadable(Kind.USER_GROUPS, "no answer");
-    Acl deny = acl("Group:guests", false, Operation.WRITE, Type.TOPIC, "a");
+    Acl deny = acl("Group:guests", false, Operation.WRITE, Acl.Type.TOPIC, "a");
     assertEquals(Set.of(ANN_READS, deny), finish(ANN_READS, ANN_WRITES, deny).acls().keySet());
   }
 
@@ -125,7 +124,7 @@ class AccessFileTest {
         List.of("*", "a*", " ", "no", "null", "~", "<<", "ä\n\u0000", "${env:X}", "a,b");
     Acl[] acls =
         names.stream()
-            .map(it -> new Acl("User:" + it, it, false, Operation.WRITE, Type.GROUP, it, false))
+            .map(it -> new Acl("User:" + it, it, false, Operation.WRITE, Acl.Type.GROUP, it, false))
             .toArray(Acl[]::new);
     names.forEach(it -> addQuota(Map.of("client-id", it), Map.of("producer_byte_rate", 5.0)));
     ClusterFile read = finish(acls);
@@ -138,7 +137,7 @@ class AccessFileTest {
   void manyOddAclsMakeOneWarningAndAreAllInTheComments() {
     finish(
         IntStream.range(0, 200)
-            .mapToObj(it -> acl("User:u" + it, true, Operation.UNKNOWN, Type.TOPIC, "a"))
+            .mapToObj(it -> acl("User:u" + it, true, Operation.UNKNOWN, Acl.Type.TOPIC, "a"))
             .toArray(Acl[]::new));
     assertEquals(1, saved.warnings().size());
     assertEquals(200, saved.clusterFile().lines().filter(it -> it.startsWith("# User:u")).count());

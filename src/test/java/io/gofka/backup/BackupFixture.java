@@ -36,6 +36,7 @@ final class BackupFixture {
   final Storage storage;
   OptionalLong keepMs = OptionalLong.of(KEEP_MS);
 
+  String positionTopics = "";
   Runnable afterPut = () -> {};
 
   /** Whether objects get their times from the command's clock, as in a local folder. */
@@ -86,7 +87,7 @@ final class BackupFixture {
       return new Round(
               backup,
               cluster,
-              new Round.Options(selection, keepMs, isFull, true),
+              new Round.Options(selection, keepMs, isFull, true, positionTopics),
               random,
               Progress.NONE)
           .run();

@@ -55,12 +55,12 @@ public final class MomentMutants {
         new Mutant(
             "a purge of uncopied records doesn't spoil a cut",
             PARTITION,
-            "disturb(\"The cluster has deleted records.\");",
-            "fixed = Fixed.START;"),
+            "move.logStartOffset() > allowedStartOffset",
+            "false"),
         new Mutant(
             "a compaction of uncopied records doesn't spoil a cut",
             PARTITION,
-            "disturbance = name() + \" has changed before it was copied. \" + why;",
-            "disturbance = why.contains(\"deleted\") ? why : \"\";"));
+            "hasFixedEnd() && !hasEachOffset(piece)",
+            "hasFixedEnd() && piece.batches().get(0).baseOffset() >= targetOffset"));
   }
 }

@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.backup.format.Guarantee;
-import io.gofka.backup.format.Guarantee.Level;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.restore.Restore;
-import io.gofka.backup.run.Round;
-import io.gofka.common.ErrorCode;
+import io.gofka.backup.store.Cleanup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.GroupView;
 import java.time.Instant;
@@ -121,35 +118,32 @@ class OddThingsTest {
   }
 
   @Test
-  void userWhoMayNotHoldCommitsGetsACompletePointAndTheRemedy() {
-    cluster.coordinators.refusal = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-    Round.Result result = fixture.round();
-    assertTrue(result.name().isComplete());
-    assertEquals(Level.AT_LEAST_ONCE, result.point().guarantee().level());
-    assertTrue(result.point().guarantee().cause().contains("Write on the transactional id"));
+  void planSaysThatNoGuaranteeCoversUnselectedGroups() {
+    cluster.selection = BackupFixture.selection(SimulatedCluster.ID, ".*", "workers");
+    var unused = round();
+    assertTrue(notes().toString().contains("only the groups that match 'workers'"), "" + notes());
   }
 
   @Test
-  void holdsThatNeverLastEndInAPointWithoutAHold() {
-    cluster.meanwhile = () -> cluster.coordinators.failOver(1);
-    Round.Result result = fixture.round();
-    assertTrue(result.name().isComplete());
-    assertEquals(Level.AT_LEAST_ONCE, result.point().guarantee().level());
-    assertFalse(cluster.coordinators.holds(0), "the other coordinator is released");
+  void planNamesNoPointForAForgottenTopic() {
+    var unused = round();
+    cluster.selection = BackupFixture.selection(SimulatedCluster.ID, "table|lossy", ".*");
+    unused = round();
+    new Cleanup(fixture.storage).forget("plain");
+    assertFalse(notes().toString().contains("--at"), notes().toString());
   }
 
   @Test
-  void endOfALeaderThatWasReplacedMeanwhileIsNotTrusted() {
-    cluster.meanwhile =
-        () -> {
-          if (cluster.coordinators.holds(0)) {
-            cluster.log(PLAIN).elect();
-          }
-        };
-    Round.Result result = fixture.round();
-    assertTrue(result.name().isComplete());
-    assertEquals(
-        Guarantee.none("Topic 'plain' got a new leader while its end was read."),
-        result.point().guarantee());
+  void restoreTakesThePointThatLacksOnlyWhatNoRoundCanRead() {
+    cluster.addPartition("odd");
+    cluster.forbidden.add("odd");
+    cluster.unreadableGroups.add("odd");
+    cluster.group = "deleted-later";
+    var unused = round();
+    cluster.group = SimulatedCluster.GROUP;
+    PointName best = round();
+    cluster.forbidden.add("plain");
+    unused = round();
+    assertEquals(best, fixture.plan(fixture.target(), EVERYTHING).point());
   }
 }

@@ -81,6 +81,15 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   /** Runs before each event, and between any two values that a request reads. */
   Runnable meanwhile = () -> {};
 
+  /** Partitions without a leader. A question for their ends fails after a minute. */
+  final Set<TopicPartition> offline = new HashSet<>();
+
+  /** Whether each request takes only two milliseconds. */
+  boolean isPrompt;
+
+  /** Runs after each reading of the groups that commit. */
+  Runnable afterGroups = () -> {};
+
   Runnable afterReadingGroups = () -> {};
   Consumer<SessionFetcher.From> beforeFetch = from -> {};
   long retentionMs = 604_800_000;
@@ -213,10 +222,14 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
     return done.future();
   }
 
+  private long oneWayMs() {
+    return isPrompt ? 1 : 1 + random.nextInt(20);
+  }
+
   /** The answer is outdated when it arrives. */
   private <T> Future<T> ask(Supplier<T> question) {
     return later(
-            1 + random.nextInt(20),
+            oneWayMs(),
             false,
             () -> {
               if (fails(20)) {
@@ -224,7 +237,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
               }
               return question.get();
             })
-        .compose(answer -> later(1 + random.nextInt(20), false, () -> answer));
+        .compose(answer -> later(oneWayMs(), false, () -> answer));
   }
 
   @Override
@@ -266,6 +279,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   public Listing<Map<String, GroupView>> groups() {
     Map<String, GroupView> all = new HashMap<>(selected(group, offsets));
     unreadableGroups.forEach(it -> all.put(it, new GroupView(0, Set.of(), Map.of(), "forbidden")));
+    afterGroups.run();
     return Listing.of(all);
   }
 
@@ -351,6 +365,10 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
    */
   private Listing<Map<TopicPartition, Long>> ends(
       List<TopicPartition> partitions, ToLongFunction<SimulatedSource> end) {
+    if (partitions.stream().anyMatch(offline::contains)) {
+      pass(60_000);
+      return Listing.failed("a partition has no leader");
+    }
     List<TopicPartition> shuffled = new ArrayList<>(partitions);
     Collections.shuffle(shuffled, random);
     Map<TopicPartition, Long> ends = new HashMap<>();
@@ -389,6 +407,9 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
 
   private PartitionData fetch(int nodeId, Purpose purpose, SessionFetcher.From from) {
     beforeFetch.accept(from);
+    if (offline.contains(from.partition())) {
+      return new PartitionData().errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    }
     int limit = purpose == Purpose.RECORDS && fails(2) ? random.nextInt(600) : maxFetchBytes;
     var got =
         log(from.partition())

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A cluster after a round.
@@ -21,7 +22,8 @@ import java.util.TreeSet;
  * @param clusterFile ACLs, quotas, user groups and groups' settings; empty if they can't be read
  * @param warnings sentences for users
  * @param shareGroups their start offsets
- * @param positionTopics the topics in which Kafka Connect or MirrorMaker keep positions
+ * @param missingGroups the groups that {@code groupsProblem} concerns; none if they are unknown
+ * @param positionTopics the topics in which programs keep positions
  */
 public record Point(
     String clusterId,
@@ -33,6 +35,7 @@ public record Point(
     String clusterFile,
     List<String> warnings,
     Map<String, Map<TopicPartition, GroupView.Offset>> shareGroups,
+    SortedSet<String> missingGroups,
     Guarantee guarantee,
     SortedSet<String> positionTopics,
     LeftOut leftOut) {
@@ -63,6 +66,9 @@ public record Point(
   }
 
   public Point without(String topic) {
+    String erased =
+        "Topic '%s' was erased from the point. Programs that use it may skip or repeat records."
+            .formatted(topic);
     var otherPositions = new TreeSet<>(positionTopics);
     otherPositions.remove(topic);
     return new Point(
@@ -75,7 +81,9 @@ public record Point(
         clusterFile,
         warnings,
         without(shareGroups, topic),
-        guarantee,
+        missingGroups,
+        guarantee.except(
+            Stream.concat(guarantee.exceptions().stream(), Stream.of(erased)).toList()),
         otherPositions,
         leftOut);
   }

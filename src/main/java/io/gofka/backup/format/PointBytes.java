@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -47,7 +48,7 @@ public final class PointBytes {
   private static final long MAX_BODY_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private static final String WITHOUT_CUT =
-      "Release 0.4.0 has written the point. It copies each partition up to another moment, and saves no share groups.";
+      "Release 0.4.0 has written the point. It copies each partition up to a different moment, and saves no share groups.";
 
   private PointBytes() {}
 
@@ -63,6 +64,7 @@ public final class PointBytes {
       write(out, point.clusterFile());
       write(out, point.warnings(), warning -> write(out, warning));
       writeGroups(out, point.shareGroups());
+      write(out, point.missingGroups(), group -> write(out, group));
       write(out, point.guarantee().level().text());
       write(out, point.guarantee().cause());
       write(out, point.guarantee().exceptions(), exception -> write(out, exception));
@@ -212,14 +214,19 @@ public final class PointBytes {
         clusterFile,
         warnings,
         goesOn ? groups(in) : Map.of(),
+        goesOn ? names(in) : new TreeSet<>(),
         goesOn ? guarantee(in) : Guarantee.none(WITHOUT_CUT),
-        new TreeSet<>(goesOn ? list(in, () -> string(in)) : List.<String>of()),
+        goesOn ? names(in) : new TreeSet<>(),
         goesOn ? new LeftOut(times(in), times(in)) : LeftOut.NOTHING);
   }
 
   private static Map<String, Map<TopicPartition, GroupView.Offset>> groups(DataInputStream in)
       throws IOException {
     return map(in, () -> Map.entry(string(in), offsets(in)));
+  }
+
+  private static SortedSet<String> names(DataInputStream in) throws IOException {
+    return new TreeSet<>(list(in, () -> string(in)));
   }
 
   private static Guarantee guarantee(DataInputStream in) throws IOException {

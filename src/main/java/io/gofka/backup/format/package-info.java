@@ -87,6 +87,7 @@
  *
  * <pre>
  * list     share groups, like the groups; the offsets are start offsets, without metadata
+ * list     the groups that are missing, if all are known: string
  * string   the guarantee: exactly-once, at-least-once or none
  * string   why the guarantee isn't higher
  * list     exceptions from the guarantee: string

@@ -64,6 +64,20 @@ public final class ClientTarget implements RestoreTarget {
           ErrorCode.INVALID_CONFIG,
           ErrorCode.POLICY_VIOLATION);
 
+  /**
+   * GROUP_ID_NOT_FOUND means a group of another type, and UNSUPPORTED_VERSION a type that is off.
+   */
+  private static final Set<ErrorCode> GROUP_REFUSALS =
+      EnumSet.of(
+          ErrorCode.INVALID_GROUP_ID,
+          ErrorCode.GROUP_ID_NOT_FOUND,
+          ErrorCode.UNSUPPORTED_VERSION,
+          ErrorCode.GROUP_AUTHORIZATION_FAILED,
+          ErrorCode.OFFSET_METADATA_TOO_LARGE,
+          ErrorCode.INVALID_COMMIT_OFFSET_SIZE,
+          ErrorCode.INVALID_REQUEST,
+          ErrorCode.POLICY_VIOLATION);
+
   private final Tools tools;
   private Map<String, TopicLayout> layouts = Map.of();
   private boolean hasBegun;
@@ -166,14 +180,14 @@ public final class ClientTarget implements RestoreTarget {
     }
   }
 
-  /** A group with members is no {@link Refusal}: the user stops them, and repeats the command. */
+  /** After other failures, such as a group with members, the user repeats the command. */
   private static void aboutGroup(Uni<Void> answer) {
     try {
       await(answer);
     } catch (GofkaException.Refused | GofkaException.AccessDenied refused) {
-      throw hasCode(refused, ErrorCode.NON_EMPTY_GROUP)
-          ? refused
-          : new Refusal(Failures.reason(refused));
+      throw GROUP_REFUSALS.stream().anyMatch(error -> hasCode(refused, error))
+          ? new Refusal(Failures.reason(refused))
+          : refused;
     }
   }
 

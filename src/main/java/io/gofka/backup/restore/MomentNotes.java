@@ -5,60 +5,66 @@ import io.gofka.backup.format.Guarantee.Level;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
 import io.gofka.common.Words;
+import io.gofka.backup.store.Backup;
 import io.gofka.mirror.plan.TopicRoles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /** Tells what a point lacks of the cluster, and what its guarantee means for the applications. */
 final class MomentNotes {
-  private static final int MAX_NAMED_POINTS = 3;
-
   private MomentNotes() {}
 
-  /**
-   * The topics and groups that only earlier points have.
-   *
-   * @param names of all points
-   */
-  static List<String> leftOut(Point point, Set<PointName> names) {
+  /** The topics and groups that only earlier points have. */
+  static List<String> leftOut(Point point, Backup backup) {
     List<String> notes = new ArrayList<>();
-    addLeftOut("topic", point.leftOut().topics(), names, notes);
-    addLeftOut("group", point.leftOut().groups(), names, notes);
+    addLeftOut(
+        "topic", point.leftOut().topics(), backup, (it, name) -> it.topic(name).isPresent(), notes);
+    addLeftOut(
+        "group",
+        point.leftOut().groups(),
+        backup,
+        (it, name) -> it.allGroups().containsKey(name),
+        notes);
     return notes;
   }
 
+  /**
+   * @param has whether a point still has a name; {@code forget} may have erased it
+   */
   private static void addLeftOut(
-      String kind, Map<String, Long> times, Set<PointName> names, List<String> notes) {
+      String kind,
+      Map<String, Long> times,
+      Backup backup,
+      BiPredicate<Point, String> has,
+      List<String> notes) {
     SortedMap<Long, List<String>> byTime = new TreeMap<>(Comparator.reverseOrder());
     times.forEach((name, time) -> byTime.computeIfAbsent(time, any -> new ArrayList<>()).add(name));
-    List<String> older = new ArrayList<>();
-    int named = 0;
-    for (var lacking : byTime.entrySet()) {
-      if (++named > MAX_NAMED_POINTS) {
-        older.addAll(lacking.getValue());
-        continue;
-      }
-      String remedy =
-          names.stream()
-              .filter(name -> name.timestampMs() == lacking.getKey())
-              .findAny()
-              .map(
-                  name -> "For the last point before that, use " + EarlierPoints.option(name) + ".")
-              .orElse("The last point before that has expired.");
-      notes.add(
-          "This point lacks %s, because the options of `gofka backup run` were narrowed. %s"
-              .formatted(Words.named(kind, lacking.getValue()), remedy));
-    }
-    if (!older.isEmpty()) {
-      notes.add(
-          "Only older points have %s. --%s finds the last of these points."
-              .formatted(Words.named(kind, older), kind));
-    }
+    byTime.forEach(
+        (time, names) -> {
+          Optional<PointName> last =
+              backup.names().stream().filter(name -> name.timestampMs() == time).findAny();
+          last.flatMap(name -> EarlierPoints.read(backup, name))
+              .ifPresent(point -> names.removeIf(name -> !has.test(point, name)));
+          if (!names.isEmpty()) {
+            String kinds = kind + (names.size() == 1 ? "" : "s");
+            String these = (names.size() == 1 ? "this " : "these ") + kinds;
+            notes.add(
+                "This point lacks %s %s, because the options of `gofka backup run` were narrowed. %s"
+                    .formatted(
+                        kinds,
+                        String.join(", ", names),
+                        last.map(EarlierPoints::option)
+                            .map(at -> "For the last point with " + these + ", use " + at + ".")
+                            .orElse("The last point with " + these + " has expired.")));
+          }
+        });
   }
 
   /**
@@ -71,9 +77,9 @@ final class MomentNotes {
     String meaning =
         switch (guarantee.level()) {
           case EXACTLY_ONCE ->
-              "Programs skip nothing. Only programs without transactions, and share groups, may repeat records.";
+              "Groups, Streams and Kafka Connect skip nothing. Only programs without transactions, and share groups, may repeat records.";
           case AT_LEAST_ONCE ->
-              "Programs skip nothing, but may repeat records, also with transactions.";
+              "Groups, Streams and Kafka Connect skip nothing, but may repeat records, also with transactions.";
           case NONE -> "Programs may skip or repeat records.";
         };
     notes.add(
@@ -109,7 +115,7 @@ final class MomentNotes {
             .toList();
     if (!positions.isEmpty()) {
       notes.add(
-          "Connectors that keep their positions in %s may %swrite their last records again."
+          "Programs that keep their positions in %s may %swrite their last records again."
               .formatted(Words.named("topic", positions), risk));
     }
   }

@@ -5,17 +5,22 @@ import io.gofka.backup.BackupException.Kind;
 import io.gofka.backup.format.Guarantee.Level;
 import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
+import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.Backup;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Chooses the last point that has all that is wanted. A restore of everything takes a later point
- * if that point lacks only what the earlier point lacks too, such as a topic that no round can
- * read.
+ * Chooses the last point that has all that is wanted. A restore of everything also takes a point
+ * that lacks only what earlier points lack too, such as a topic that no round can read.
  */
 final class PointChoice {
+  private static final int MAX_SEARCHED_POINTS = 20;
+
   private record Candidate(PointName name, Point point) {}
 
   private final Backup backup;
@@ -32,49 +37,83 @@ final class PointChoice {
    * @throws BackupException if no point has what is wanted
    */
   PointName choose() {
-    String lack = "";
-    Optional<Candidate> lastWithACut = Optional.empty();
-    for (PointName name : backup.until(selection.atMs())) {
-      Point point = read(name);
-      Optional<String> missing = selection.lackOf(point);
-      if (missing.isEmpty()) {
-        if (lastWithACut.filter(later -> !hasMore(point, later.point)).isPresent()) {
-          break;
-        }
-        if (!lack.isEmpty()) {
-          onNote.accept("Later points are passed over. " + lack);
-        }
-        return noted(name);
+    List<PointName> names = backup.until(selection.atMs());
+    String firstLack = "";
+    Optional<Candidate> best = Optional.empty();
+    for (PointName name : names) {
+      Point point = best.isEmpty() ? read(name) : EarlierPoints.read(backup, name).orElse(null);
+      if (point == null) {
+        continue;
       }
-      lack = lack.isEmpty() ? "The point " + name + " doesn't suffice: " + missing.get() : lack;
-      if (lastWithACut.isEmpty()
-          && selection.isEverything()
-          && point.guarantee().level() != Level.NONE) {
-        lastWithACut = Optional.of(new Candidate(name, point));
+      Optional<String> lack = selection.lackOf(point);
+      boolean isUsable =
+          lack.isEmpty() || (selection.isEverything() && point.guarantee().level() != Level.NONE);
+      if (isUsable && best.stream().allMatch(later -> hasMore(point, later.point))) {
+        best = Optional.of(new Candidate(name, point));
+      }
+      if (lack.isEmpty()) {
+        break;
+      }
+      if (firstLack.isEmpty()) {
+        firstLack = "The point " + name + " doesn't suffice: " + lack.get();
       }
     }
-    if (lastWithACut.isPresent()) {
-      return noted(lastWithACut.get().name);
+    if (best.isEmpty()) {
+      throw new BackupException(
+          Kind.BACKUP_NOT_FOUND,
+          firstLack.isEmpty()
+              ? "The backup has no point of that time or before; `gofka backup list` shows the times."
+              : "No point has what you ask for. " + firstLack);
     }
-    throw new BackupException(
-        Kind.BACKUP_NOT_FOUND,
-        lack.isEmpty()
-            ? "The backup has no point of that time or before; `gofka backup list` shows the times."
-            : "No point has what you ask for. " + lack);
+    PointName chosen = best.get().name;
+    if (!chosen.equals(names.get(0))) {
+      onNote.accept(
+          "Later points are passed over. "
+              + firstLack
+              + (selection.isEverything()
+                  ? " --exclude takes a later point without a topic."
+                  : ""));
+    }
+    selection.atMs().ifPresent(atMs -> noteRepeatedTime(chosen, atMs));
+    if (best.get().point.guarantee().level() == Level.NONE && !selection.isOnlyOffsets()) {
+      noteGuaranteedPoint(names.subList(names.indexOf(chosen) + 1, names.size()));
+    }
+    return chosen;
   }
 
   /** Whether the earlier point has a topic or a group that the later point has failed to save. */
   private boolean hasMore(Point earlier, Point later) {
-    return selection.topicsOf(later).stream()
-            .anyMatch(it -> !it.isComplete() && earlier.topic(it.name()).isPresent())
-        || (selection.hasGroups()
-            && !later.groupsProblem().isEmpty()
-            && !later.allGroups().keySet().containsAll(earlier.allGroups().keySet()));
+    if (selection.topicsOf(later).stream()
+        .anyMatch(
+            it ->
+                !it.isComplete()
+                    && earlier.topic(it.name()).filter(SavedTopic::isComplete).isPresent())) {
+      return true;
+    }
+    if (!selection.hasGroups() || later.groupsProblem().isEmpty()) {
+      return false;
+    }
+    Set<String> further = new HashSet<>(earlier.allGroups().keySet());
+    further.removeAll(later.allGroups().keySet());
+    return later.missingGroups().isEmpty()
+        ? !further.isEmpty() && !earlier.groupsProblem().equals(later.groupsProblem())
+        : !Collections.disjoint(further, later.missingGroups());
   }
 
-  private PointName noted(PointName chosen) {
-    selection.atMs().ifPresent(atMs -> noteRepeatedTime(chosen, atMs));
-    return chosen;
+  private void noteGuaranteedPoint(List<PointName> earlier) {
+    for (PointName name : earlier.subList(0, Math.min(earlier.size(), MAX_SEARCHED_POINTS))) {
+      Optional<Level> level =
+          EarlierPoints.read(backup, name)
+              .filter(point -> selection.lackOf(point).isEmpty())
+              .map(point -> point.guarantee().level())
+              .filter(it -> it != Level.NONE);
+      if (level.isPresent()) {
+        onNote.accept(
+            "This point has no guarantee. For the last point with the guarantee %s, use %s."
+                .formatted(level.get().text(), EarlierPoints.option(name)));
+        return;
+      }
+    }
   }
 
   /** Only the user knows which clock was right. A point's own time names that point. */

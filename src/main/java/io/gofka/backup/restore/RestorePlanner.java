@@ -80,7 +80,7 @@ public final class RestorePlanner {
     var shareGroups = groups(point.shareGroups(), withOffsets);
     requireNoMembers(List.of(groups, shareGroups));
     if (selection.isEverything()) {
-      notes.addAll(MomentNotes.leftOut(point, backup.names()));
+      notes.addAll(MomentNotes.leftOut(point, backup));
     }
     if (begun.isEmpty()) {
       List<SavedTopic> saved = topics.stream().map(RestorePlan.Topic::saved).toList();

@@ -9,9 +9,13 @@ import io.gofka.mirror.plan.Listing;
 import io.gofka.tools.admin.TopicListing;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -25,15 +29,17 @@ record GroupOffsets(
     Listing<Map<String, GroupView>> sharing,
     Map<String, UUID> topicIds) {
 
-  /** The topics that have the same id in all listings. */
+  /** Without the topics that have different ids in these listings. */
   static Map<String, UUID> topicIdsIn(List<TopicListing> listings) {
-    Map<String, UUID> ids = new HashMap<>();
-    listings.get(0).topics().forEach((name, topic) -> ids.put(name, topic.id()));
-    for (TopicListing other : listings) {
-      ids.keySet().retainAll(other.topics().keySet());
-      ids.entrySet().removeIf(it -> !other.topics().get(it.getKey()).id().equals(it.getValue()));
+    Map<String, Set<UUID>> all = new HashMap<>();
+    for (TopicListing listing : listings) {
+      listing
+          .topics()
+          .forEach((name, it) -> all.computeIfAbsent(name, any -> new HashSet<>()).add(it.id()));
     }
-    return ids;
+    return all.entrySet().stream()
+        .filter(ids -> ids.getValue().size() == 1)
+        .collect(Collectors.toMap(Map.Entry::getKey, ids -> ids.getValue().iterator().next()));
   }
 
   /** Why a coordinator's groups are missing; empty if all coordinators have answered. */
@@ -43,20 +49,23 @@ record GroupOffsets(
 
   /** Why groups are missing; empty if none is. */
   String problem() {
-    List<String> causes = new ArrayList<>();
-    for (var listing : List.of(committing, sharing)) {
-      new TreeMap<>(listing.value().orElse(Map.of()))
-          .forEach(
-              (name, group) -> {
-                if (!group.failure().isEmpty()) {
-                  causes.add("group '" + name + "' can't be read: " + group.failure());
-                }
-              });
-    }
-    if (!failure().isEmpty()) {
-      causes.add(0, failure());
-    }
+    List<String> causes = new ArrayList<>(failure().isEmpty() ? List.of() : List.of(failure()));
+    refused().forEach((name, why) -> causes.add("group '" + name + "' can't be read: " + why));
     return Words.list(causes);
+  }
+
+  /** Empty also if a coordinator has failed, whose groups are unknown. */
+  SortedSet<String> missingGroups() {
+    return new TreeSet<>(failure().isEmpty() ? refused().keySet() : Set.of());
+  }
+
+  private Map<String, String> refused() {
+    Map<String, String> causes = new TreeMap<>();
+    for (var listing : List.of(committing, sharing)) {
+      listing.value().orElse(Map.of()).forEach((name, group) -> causes.put(name, group.failure()));
+    }
+    causes.values().removeIf(String::isEmpty);
+    return causes;
   }
 
   Map<String, Map<TopicPartition, GroupView.Offset>> committedIn(List<SavedTopic> topics) {

@@ -21,8 +21,11 @@ import java.util.stream.Stream;
  * topic before and after.
  */
 final class Holds {
-  /** The pauses between so many tries outlast the lease of a dead backup, and its distance. */
+  /** So many tries outlast the time for which coordinators refuse a hold after a dead backup. */
   private static final int MAX_FAILURES = 7;
+
+  /** A try that takes the whole lease stops commits for long. */
+  private static final int MAX_EXPIRED_LEASES = 2;
 
   private static final long FIRST_PAUSE_MS = 250;
 
@@ -39,6 +42,7 @@ final class Holds {
   private String refusal;
 
   private int failures;
+  private int expiredLeases;
   private long holdId;
   private long beganMs;
   private long nextTryMs;
@@ -102,6 +106,7 @@ final class Holds {
                 && granted.get(id).errorCode() != ErrorCode.BROKER_NOT_AVAILABLE.code());
     var request = new HoldCommitsRequest().holdId(holdId).releases(true);
     long heldMs = source.nowMs() - beganMs;
+    expiredLeases += heldMs >= HoldCommits.LEASE_MS ? 1 : 0;
     var answers = source.hold(holding, request, RELEASE_WAIT_MS);
     nextTryMs = source.nowMs() + HoldCommits.distanceAfterMs(heldMs);
     return answers;
@@ -128,9 +133,12 @@ final class Holds {
   private void onFailed() {
     if (areTried()) {
       nextTryMs = Math.max(nextTryMs, source.nowMs() + (FIRST_PAUSE_MS << failures));
-      if (++failures == MAX_FAILURES) {
+      failures++;
+      if (expiredLeases >= MAX_EXPIRED_LEASES) {
+        refusal = "Commits can be held for 2 s, and reading the offsets and the ends took longer.";
+      } else if (failures == MAX_FAILURES) {
         refusal =
-            "Commits couldn't be held in %s tries: a coordinator or a partition was unavailable, another backup held them, or reading the offsets took too long."
+            "Commits couldn't be held in %s tries: a coordinator or a partition was unavailable, or another backup held them."
                 .formatted(failures);
       }
     }
@@ -147,7 +155,7 @@ final class Holds {
     return answer.errorCode() == ErrorCode.NONE.code();
   }
 
-  /** Of a cut that nothing has disturbed. */
+  /** The guarantee of the last cut, if that cut has met no obstacle. */
   Guarantee guarantee() {
     return new Guarantee(areTried() ? Level.EXACTLY_ONCE : Level.AT_LEAST_ONCE, refusal, List.of());
   }

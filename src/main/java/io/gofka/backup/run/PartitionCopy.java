@@ -67,11 +67,15 @@ final class PartitionCopy {
   private int restarts;
   private boolean isDone;
   private boolean hasConnectOffsets;
+  private boolean hasTransactions;
   private Fixed fixed = Fixed.NOTHING;
   private String disturbance = "";
 
   /** The cluster's start offset, which the copy takes over unless its start is fixed. */
   private long laterStartOffset;
+
+  /** A fixed start may still move up to this offset. */
+  private long allowedStartOffset;
 
   /** A pass needs an answer that the cluster has given since this monotonic time. */
   private long answeredSinceMs = Long.MIN_VALUE;
@@ -117,18 +121,31 @@ final class PartitionCopy {
 
   /** Begins a pass, unless the end is fixed. */
   void catchUpTo(long highWatermark) {
-    if (fixed != Fixed.START_AND_END) {
+    if (!hasFixedEnd()) {
       targetOffset = highWatermark;
       isDone = false;
       if (highWatermark < saved.endOffset()) {
-        answeredSinceMs = clock.nowMs(); // The rules find out whether records are lost.
+        fetchAgain(); // The answer shows whether the cluster has lost records.
       }
+    }
+  }
+
+  /** Begins a pass that ends only after a new answer of the leader, unless the end is fixed. */
+  void fetchAgain() {
+    if (!hasFixedEnd()) {
+      answeredSinceMs = clock.nowMs();
+      isDone = false;
     }
   }
 
   /** Streams deletes what it has processed, and the cut's group offsets may need these records. */
   void fixStart() {
     fixed = Fixed.START;
+    allowedStartOffset = 0;
+  }
+
+  void allowStartUpTo(long offset) {
+    allowedStartOffset = offset;
   }
 
   void fixEnd(long highWatermark) {
@@ -162,14 +179,13 @@ final class PartitionCopy {
   /** Carries out local steps, and returns the next step at the source if one is due. */
   Optional<PendingStep> next() {
     while (!hasEnded()) {
-      boolean hasFixedEnd = fixed == Fixed.START_AND_END;
-      if (hasFixedEnd && saved.endOffset() == targetOffset) {
+      if (hasFixedEnd() && saved.endOffset() == targetOffset) {
         finish();
         continue;
       }
       CopyStep step = unsent == null ? rules.next(clock.nowMs()).orElse(null) : unsent;
       unsent = null;
-      if (step instanceof CopyStep.Fetch && !hasFixedEnd && hasAll()) {
+      if (step instanceof CopyStep.Fetch && !hasFixedEnd() && hasAll()) {
         unsent = step;
         finish();
       } else if (step == null || step instanceof CopyStep.AtSource) {
@@ -252,13 +268,14 @@ final class PartitionCopy {
 
   private void take(Append append) {
     Piece piece = piece(append);
-    if (fixed == Fixed.START_AND_END && !hasEachOffset(piece)) {
+    if (hasFixedEnd() && !hasEachOffset(piece)) {
       // The key's next value may lie beyond the fixed end.
       disturb("Compaction has removed records.");
     }
-    if (fixed == Fixed.START_AND_END && piece.endOffset() > targetOffset) {
+    if (hasFixedEnd() && piece.endOffset() > targetOffset) {
       append(piece.before(targetOffset));
-      rules.onFailed(append, "", clock.nowMs()); // A later pass asks where the copy ends.
+      // The rules know no partial append. After a failure, they ask where the copy ends.
+      rules.onFailed(append, "", clock.nowMs());
     } else {
       append(piece);
       rules.onDone();
@@ -288,6 +305,7 @@ final class PartitionCopy {
               .anyMatch(TopicRoles::hasConnectOffset);
     }
     saved = saved.endingWith(BatchHeader.of(batches.get(batches.size() - 1)));
+    hasTransactions |= batches.stream().anyMatch(RecordBatch::isTransactional);
     passes.onCopied(batches);
     unpacked.add(piece);
     unpackedBytes += piece.records().readableBytes();
@@ -302,7 +320,9 @@ final class PartitionCopy {
     }
     laterStartOffset = move.logStartOffset();
     if (move.logStartOffset() > move.logEndOffset()) {
-      disturb("The cluster has deleted records.");
+      if (move.logStartOffset() > allowedStartOffset) {
+        disturb("The cluster has deleted records.");
+      }
       var unused = takeUnpacked();
       saved = SavedPartition.empty(move.logStartOffset(), saved.completeAtMs());
       firstOffset = move.logStartOffset();
@@ -363,6 +383,15 @@ final class PartitionCopy {
 
   boolean hasFailed() {
     return !problem.isEmpty();
+  }
+
+  boolean hasFixedEnd() {
+    return fixed == Fixed.START_AND_END;
+  }
+
+  /** Among the batches that this round has copied. */
+  boolean hasTransactions() {
+    return hasTransactions;
   }
 
   boolean hasConnectOffsets() {

@@ -14,6 +14,7 @@ import io.gofka.backup.store.ChainReader;
 import io.gofka.backup.store.Cleanup;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.plan.MirrorSelection;
+import io.gofka.platform.config.NamePattern;
 import io.gofka.tools.admin.TopicListing;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -55,9 +55,14 @@ public final class Round {
    *     topic is copied again after this time, so that its old values expire.
    * @param isFull whether all records are copied again
    * @param holdsCommits whether the commits of transactions may wait for the cut
+   * @param positionTopics a pattern for further topics that hold positions; empty for none
    */
   public record Options(
-      MirrorImage selection, OptionalLong keepMs, boolean isFull, boolean holdsCommits) {}
+      MirrorImage selection,
+      OptionalLong keepMs,
+      boolean isFull,
+      boolean holdsCommits,
+      String positionTopics) {}
 
   /**
    * @param copiedBytes of the batches that this round has copied
@@ -71,6 +76,7 @@ public final class Round {
   private final Progress progress;
   private final long beganMs;
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Passes copying = new Passes();
   private TopicCopies topics;
   private Copier copier;
   private GroupOffsets groups;
@@ -167,10 +173,13 @@ public final class Round {
 
   /** The offsets from before the bulk are for the points that a long round writes meanwhile. */
   private void readCluster(Map<String, SavedTopic> earlierTopics) {
+    Set<String> recognised =
+        options.isFull() || previous.isEmpty() ? Set.of() : previous.get().point.positionTopics();
+    var named = new NamePattern(options.positionTopics(), "topics with positions");
     var earlier =
         new TopicCopies.Earlier(
             earlierTopics,
-            previous.map(it -> it.point.positionTopics()).orElseGet(TreeSet::new),
+            topic -> recognised.contains(topic) || named.matches(topic),
             keepMs,
             topic -> !checksPacks || hasItsPacks(topic));
     topics = new TopicCopies(source, options.selection(), earlier, random, this::warn);
@@ -204,21 +213,16 @@ public final class Round {
     var holds = new Holds(source, random, options.holdsCommits());
     for (int cuts = 0; ; ) {
       copyBulk();
-      var cut = new Cut(source, topics, this::pass, this::warn);
+      var cut = new Cut(source, topics, copying, this::warn);
       if (cut.take(holds)) {
         groups = cut.groups().orElse(groups);
-        if (cut.obstacle().isEmpty()) {
-          copy();
+        boolean isLast = ++cuts == MAX_CUTS || cut.hasWaitedInVain();
+        if (isLast || cut.obstacle().isEmpty()) {
+          copyRest();
         }
         String obstacle = cut.obstacle();
-        boolean isLast = ++cuts == MAX_CUTS || cut.isObstacleLasting();
-        if (obstacle.isEmpty() && (isLast || groups.failure().isEmpty())) {
-          return holds.guarantee();
-        }
-        if (isLast) {
-          topics.update();
-          copy();
-          return Guarantee.none(obstacle);
+        if (isLast || (obstacle.isEmpty() && groups.failure().isEmpty())) {
+          return obstacle.isEmpty() ? holds.guarantee() : Guarantee.none(obstacle);
         }
       }
       long pauseMs = Math.max(FIRST_CUT_PAUSE_MS << cuts, holds.nextTryMs() - source.nowMs());
@@ -227,13 +231,13 @@ public final class Round {
     }
   }
 
-  /** Passes that don't get shorter would never end. */
+  /** Ends also if passes don't get shorter, as when the cluster writes as fast as the copy. */
   private void copyBulk() {
     long lastMs = Long.MAX_VALUE;
     while (true) {
       long startMs = source.nowMs();
       topics.update();
-      pass();
+      copying.pass(topics.working());
       long tookMs = source.nowMs() - startMs;
       if (tookMs <= SHORT_PASS_MS || tookMs > lastMs / 2) {
         return;
@@ -242,24 +246,46 @@ public final class Round {
     }
   }
 
-  /** Goes on without the ends: one offline partition must not keep the others from being copied. */
-  private void pass() {
-    List<PartitionCopy> all =
-        topics.working().stream().flatMap(topic -> topic.partitions().stream()).toList();
-    source
-        .highWatermarks(all.stream().map(PartitionCopy::name).toList())
-        .value()
-        .ifPresent(ends -> all.forEach(it -> it.catchUpTo(ends.get(it.name()))));
-    copy();
+  /** Also copies the topics that are new, and drops the topics that were deleted meanwhile. */
+  private void copyRest() {
+    topics.update();
+    List<TopicCopy> working = topics.working();
+    copying.copy(working);
+    if (working.stream().anyMatch(TopicCopy::hasFailed)) {
+      topics.update();
+    }
+    copying.copy(topics.all());
+    copying.pass(topics.working().stream().filter(TopicCopy::hasSchemas).toList());
   }
 
-  private void copy() {
-    List<TopicCopy> all = topics.all();
-    while (!all.stream().allMatch(TopicCopy::hasEnded)) {
-      long deadlineMs = continuedAtMonotonicMs + SAVE_EVERY_MS;
-      var unused = source.await(() -> copier.copy(all, deadlineMs, this::report));
-      if (!all.stream().allMatch(TopicCopy::hasEnded)) {
-        save(Guarantee.none("The point was written in the middle of a long round."));
+  private final class Passes implements Cut.Copying {
+    /** If the ends can't be read, fetches find the offline partition, and its topic is given up. */
+    @Override
+    public void pass(List<TopicCopy> some) {
+      List<PartitionCopy> all = some.stream().flatMap(it -> it.partitions().stream()).toList();
+      if (!all.isEmpty()) {
+        source
+            .highWatermarks(all.stream().map(PartitionCopy::name).toList())
+            .value()
+            .ifPresentOrElse(
+                ends -> all.forEach(it -> it.catchUpTo(ends.get(it.name()))),
+                () -> all.forEach(PartitionCopy::fetchAgain));
+        copy(some);
+      }
+    }
+
+    @Override
+    public void copyFor(List<TopicCopy> some, long limitMs) {
+      var unused = source.await(() -> copier.copy(some, source.nowMs() + limitMs, () -> {}));
+    }
+
+    void copy(List<TopicCopy> some) {
+      while (!some.stream().allMatch(TopicCopy::hasEnded)) {
+        long deadlineMs = continuedAtMonotonicMs + SAVE_EVERY_MS;
+        var unused = source.await(() -> copier.copy(some, deadlineMs, Round.this::report));
+        if (!some.stream().allMatch(TopicCopy::hasEnded)) {
+          save(Guarantee.none("The point was written in the middle of a long round."));
+        }
       }
     }
   }
@@ -289,6 +315,7 @@ public final class Round {
             clusterFile,
             List.copyOf(warnings),
             groups.startOffsetsIn(saved),
+            groups.missingGroups(),
             guarantee.except(topics.exceptions()),
             topics.positionTopics(),
             leftOut);

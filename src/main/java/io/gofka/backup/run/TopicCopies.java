@@ -40,17 +40,17 @@ final class TopicCopies {
    * What a round continues.
    *
    * @param topics of the newest point; none for a full round
-   * @param positionTopics of that point
+   * @param holdsPositions by that point, or by the user's option
    * @param isIntact whether a topic's packs may be continued
    */
   record Earlier(
       Map<String, SavedTopic> topics,
-      Set<String> positionTopics,
+      Predicate<String> holdsPositions,
       long keepMs,
       Predicate<SavedTopic> isIntact) {}
 
   /** Zero and 0 for a topic that a broker names without describing it. */
-  private record Shape(UUID id, int partitions) {}
+  record Shape(UUID id, int partitions) {}
 
   private final BackupSource source;
   private final MirrorImage options;
@@ -119,16 +119,13 @@ final class TopicCopies {
   /** Reads the topics again if some were created, deleted or have grown. */
   void update() {
     TopicListing listed = source.topics();
-    if (!areAsIn(listed)) {
+    if (!shapesIn(listed).equals(shapes)) {
       var unused = read(listed);
     }
   }
 
-  boolean areAsIn(TopicListing listed) {
-    return shapesIn(listed).equals(shapes);
-  }
-
-  private Map<String, Shape> shapesIn(TopicListing listed) {
+  /** Of the selected topics. */
+  Map<String, Shape> shapesIn(TopicListing listed) {
     Map<String, Shape> found = new HashMap<>();
     listed.errors().keySet().forEach(name -> found.put(name, new Shape(Uuids.ZERO, 0)));
     listed
@@ -262,15 +259,15 @@ final class TopicCopies {
     return copies.values().stream().flatMap(topic -> topic.partitions().stream());
   }
 
-  /** An earlier round may have seen the records that tell it. */
+  /** A topic is recognised by its new records, so an earlier round may have recognised it. */
   SortedSet<String> positionTopics() {
     return copies.values().stream()
-        .filter(it -> it.holdsPositions() || earlier.positionTopics.contains(it.name()))
+        .filter(it -> it.holdsPositions() || earlier.holdsPositions.test(it.name()))
         .map(TopicCopy::name)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Sentences on the topics that no cut covers. */
+  /** Sentences on the topics and groups that no cut covers. */
   List<String> exceptions() {
     List<String> sentences = new ArrayList<>();
     if (!unselected.isEmpty()) {
@@ -278,10 +275,15 @@ final class TopicCopies {
           "The round has not selected %s. Programs that use such a topic may skip or repeat records."
               .formatted(Words.named("topic", unselected)));
     }
+    if (!options.groups().equals(MirrorImage.DEFAULT_GROUPS)) {
+      sentences.add(
+          "The round has saved only the groups that match '%s'. Programs with other groups may skip or repeat records."
+              .formatted(options.groups()));
+    }
     var mirrored = copies.keySet().stream().filter(readOnly.mirrored()::contains).toList();
     if (!mirrored.isEmpty()) {
       sentences.add(
-          "A mirror was copying %s, each partition up to another moment. Programs that use such a topic may skip or repeat records."
+          "A mirror was copying %s, each partition up to a different moment. Programs that use such a topic may skip or repeat records."
               .formatted(Words.named("topic", mirrored)));
     }
     return sentences;

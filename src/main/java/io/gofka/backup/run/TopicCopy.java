@@ -7,6 +7,7 @@ import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.format.SavedTopic.Chain;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.SourceView;
 import io.gofka.mirror.plan.TopicRoles;
 import java.util.ArrayList;
@@ -74,6 +75,10 @@ final class TopicCopy {
     return cleaning.isCompacted()
         && (TopicRoles.isNamedForPositions(name())
             || partitions.stream().anyMatch(PartitionCopy::hasConnectOffsets));
+  }
+
+  boolean hasSchemas() {
+    return name().equals(TopicImage.SCHEMAS);
   }
 
   boolean hasFailed() {

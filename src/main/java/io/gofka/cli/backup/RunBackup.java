@@ -84,6 +84,13 @@ final class RunBackup implements Callable<Integer> {
   private boolean full;
 
   @Option(
+      names = "--position-topics",
+      paramLabel = "REGEX",
+      description =
+          "Topics in which your programs note how far they have written other topics. The topics of Kafka Connect and MirrorMaker are recognised without this option.")
+  private String positionTopics = "";
+
+  @Option(
       names = "--no-hold",
       description =
           "Don't let the commits of transactions wait for a moment. Exactly-once programs may then repeat records after a restore.")
@@ -117,7 +124,15 @@ final class RunBackup implements Callable<Integer> {
     if (!Double.isFinite(throttle) || throttle < 0) {
       throw connection.mistake("--throttle takes MiB per second, or 0 for no limit");
     }
-    Map.of("--topics", topics, "--exclude", exclude, "--groups", groups)
+    Map.of(
+            "--topics",
+            topics,
+            "--exclude",
+            exclude,
+            "--groups",
+            groups,
+            "--position-topics",
+            positionTopics)
         .forEach((option, text) -> checkPattern(connection, option, text));
     long everyMs = every == null ? 0 : BackupTimes.durationMs(connection, "--every", every);
     return location.use(
@@ -203,7 +218,7 @@ final class RunBackup implements Callable<Integer> {
                 new Round(
                         backup,
                         new ClientSource(client, selection),
-                        new Round.Options(selection, keepMs, full, !withoutHold),
+                        new Round.Options(selection, keepMs, full, !withoutHold, positionTopics),
                         new SecureRandom(),
                         new ProgressLines(connection, "Copied"))
                     .run());

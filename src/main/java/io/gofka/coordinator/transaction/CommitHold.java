@@ -17,7 +17,8 @@ import java.util.function.BiConsumer;
  * coordinator still has at the release was never interrupted by an election.
  */
 final class CommitHold {
-  static final long LEASE_MS = 2_000;
+  /** A commit that has waited for long was refused, and its producer needs time to repeat it. */
+  static final long REPEAT_MS = 1_500;
 
   /** A partition that takes longer for a marker is probably offline. */
   static final long MAX_MARKER_WAIT_MS = 500;
@@ -33,6 +34,7 @@ final class CommitHold {
   private long requestId;
   private long beganMs;
   private long refusesUntilMs = Long.MIN_VALUE;
+  private long timeoutsResumeAtMs = Long.MIN_VALUE;
 
   /**
    * @param resume gets each transactional id whose commit has waited, when the hold ends
@@ -88,9 +90,15 @@ final class CommitHold {
     }
   }
 
+  /** No transaction times out before this time, because a backup may have delayed its commit. */
+  long timeoutsResumeAtMs() {
+    return isOn ? beganMs + HoldCommits.LEASE_MS : timeoutsResumeAtMs;
+  }
+
   OptionalLong nextDeadlineMs() {
     return isOn
-        ? OptionalLong.of(beganMs + (committing.isEmpty() ? LEASE_MS : MAX_MARKER_WAIT_MS))
+        ? OptionalLong.of(
+            beganMs + (committing.isEmpty() ? HoldCommits.LEASE_MS : MAX_MARKER_WAIT_MS))
         : OptionalLong.empty();
   }
 
@@ -106,7 +114,10 @@ final class CommitHold {
       step.answer(requestId, false);
     }
     isOn = false;
-    long heldMs = Math.min(LEASE_MS, step.nowMs() - beganMs); // The process may have been paused.
+    long heldMs = step.nowMs() - beganMs;
+    if (heldMs >= WaitingRequests.MAX_WAIT_MS && !delayed.isEmpty()) {
+      timeoutsResumeAtMs = step.nowMs() + REPEAT_MS;
+    }
     refusesUntilMs = step.nowMs() + HoldCommits.distanceAfterMs(heldMs);
     List<String> waiting = List.copyOf(delayed);
     delayed.clear();

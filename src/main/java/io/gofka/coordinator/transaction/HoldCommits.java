@@ -8,6 +8,9 @@ package io.gofka.coordinator.transaction;
  * @param releases false to begin the hold
  */
 public record HoldCommits(long holdId, boolean releases) {
+  /** After this time, a hold ends by itself. */
+  public static final long LEASE_MS = 2_000;
+
   /** After a hold, commits go on for at least this many times its duration. */
   private static final int DISTANCE_FACTOR = 4;
 
@@ -15,6 +18,6 @@ public record HoldCommits(long holdId, boolean releases) {
 
   /** For how long a coordinator refuses the next hold. */
   public static long distanceAfterMs(long heldMs) {
-    return Math.max(MIN_DISTANCE_MS, DISTANCE_FACTOR * heldMs);
+    return Math.max(MIN_DISTANCE_MS, DISTANCE_FACTOR * Math.min(LEASE_MS, heldMs));
   }
 }

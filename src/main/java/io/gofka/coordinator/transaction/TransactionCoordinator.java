@@ -570,15 +570,19 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   @Override
   public OptionalLong nextDeadlineMs() {
     return Deadlines.earliest(
-        hold.isOn() ? hold.nextDeadlineMs() : ids.nextDeadlineMs(),
+        Deadlines.earliest(
+            hold.nextDeadlineMs(),
+            ids.nextDeadlineMs().stream()
+                .map(atMs -> Math.max(atMs, hold.timeoutsResumeAtMs()))
+                .findAny()),
         Deadlines.earliest(markers.nextDeadlineMs(), waiting.nextDeadlineMs()));
   }
 
   @Override
   public void onTick(Step<TransactionRecord> step) {
     hold.onTick(step);
-    // No transaction times out because a backup delays its commit.
-    for (String id : hold.isOn() ? List.<String>of() : ids.pollTimedOut(step.nowMs())) {
+    boolean sparesTransactions = step.nowMs() < hold.timeoutsResumeAtMs();
+    for (String id : sparesTransactions ? List.<String>of() : ids.pollTimedOut(step.nowMs())) {
       TransactionMetadata ongoing = ids.get(id).orElseThrow();
       step.report(
           "Transaction %s of %s is aborted, because it has been open for more than %s ms"

@@ -95,6 +95,7 @@ class BackupCommandTest {
                 "",
                 List.of(),
                 Map.of(),
+                new TreeSet<>(),
                 Guarantee.none(""),
                 new TreeSet<>(),
                 LeftOut.NOTHING));

@@ -69,7 +69,7 @@ class CommitHoldTest extends TransactionsTestBase {
     ProducerIdAndEpoch producer = begun();
     assertTrue(hold(1).get());
     Answer<ProducerResult> first = end(producer, COMMIT, MarkerEpoch.NEXT);
-    world.pass(CommitHold.LEASE_MS - 1);
+    world.pass(HoldCommits.LEASE_MS - 1);
     assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, first.get().error());
 
     Answer<ProducerResult> repeated = end(producer, COMMIT, MarkerEpoch.NEXT);
@@ -84,7 +84,7 @@ class CommitHoldTest extends TransactionsTestBase {
     assertTrue(hold(1).get());
     assertFalse(hold(2).get());
     assertFalse(release(2).get());
-    world.pass(5 * CommitHold.LEASE_MS - 1);
+    world.pass(5 * HoldCommits.LEASE_MS - 1);
     assertFalse(hold(3).get());
     world.pass(1);
     assertFalse(hold(1).get(), "a late duplicate must not hide that the hold has ended");
@@ -108,6 +108,18 @@ class CommitHoldTest extends TransactionsTestBase {
     assertTrue(release(1).get());
     world.writeMarkers();
     assertEquals(ErrorCode.NONE, commit.get().error());
+  }
+
+  @Test
+  void producerGetsTimeToRepeatACommitThatALongHoldHasRefused() {
+    ProducerIdAndEpoch producer = begun();
+    world.pass(TIMEOUT_MS - 1);
+    assertTrue(hold(1).get());
+    var unused = end(producer, COMMIT, MarkerEpoch.NEXT);
+    world.pass(HoldCommits.LEASE_MS + CommitHold.REPEAT_MS - 1);
+    assertEquals(TransactionState.ONGOING, state());
+    world.pass(TIMEOUT_MS);
+    assertEquals(TransactionState.PREPARE_ABORT, state());
   }
 
   @Test

@@ -4,7 +4,6 @@ import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.backup.Guarantee.EXACTLY_ONCE;
 import static io.gofka.system.backup.OrderCount.KAFKA_STREAMS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.backup.BackupCommand.Point;
 import io.gofka.system.mirror.Side;
@@ -27,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoredApplicationsIT {
   private static final Pattern LACK =
-      Pattern.compile(
-          "lacks topics (?<names>.+) and (?<more>\\d+) more, .* --at (?<time>\\S+)\\.$");
+      Pattern.compile("lacks topics (?<names>.+), because .* --at (?<time>\\S+)\\.$");
 
   private final Shop shop = new Shop();
   private final Side target = Clusters.create("restored");
@@ -88,9 +86,7 @@ class RestoredApplicationsIT {
             .findAny()
             .orElseThrow(
                 () -> new AssertionError("no note names missing topics: " + planAfterNarrowRound));
-    Set<String> named = Set.of(note.group("names").split(", "));
-    assertTrue(missing.containsAll(named), note::group);
-    assertEquals(missing.size(), named.size() + Integer.parseInt(note.group("more")), note::group);
+    assertEquals(missing, Set.of(note.group("names").split(", ")), note::group);
     assertEquals(round.time(), backup.list(note.group("time")).time());
   }
 

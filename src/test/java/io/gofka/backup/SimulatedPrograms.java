@@ -3,7 +3,7 @@ package io.gofka.backup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.plan.GroupView;
-import io.gofka.protocol.record.EndTxnMarker.Type;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -73,18 +73,18 @@ final class SimulatedPrograms {
       } else if (!writes.isEmpty()) {
         writes.remove().run();
       } else if (random.nextInt(20) == 0) {
-        decide(Type.ABORT);
+        decide(EndTxnMarker.Type.ABORT);
       } else if (!cluster.coordinators.holds(coordinator())) {
-        decide(Type.COMMIT);
+        decide(EndTxnMarker.Type.COMMIT);
       }
     }
 
-    private void decide(Type outcome) {
+    private void decide(EndTxnMarker.Type outcome) {
       Work decided = work;
       work = null;
       decided.writes.forEach(
           write -> markers.add(() -> cluster.log(write.to).endTransaction(id, outcome)));
-      if (outcome == Type.COMMIT) {
+      if (outcome == EndTxnMarker.Type.COMMIT) {
         decided.onCommit.run();
         markers.add(
             () ->

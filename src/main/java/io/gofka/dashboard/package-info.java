@@ -25,8 +25,9 @@
  * address, the checks and the OpenAPI description follow from it. The audit log has each command,
  * with the fields that {@code CallsShell} knows as safe to log, such as {@code topic}. A view is
  * added to {@code views()} in the same way. {@code RequiredPermissionsTest} lists what each of them
- * needs, and fails until it has the new one. Describe the answer in the resource {@code
- * web/answers.txt}. A new area is listed in {@code Areas}.
+ * needs, and fails until it has the new one. A call answers with a record whose fields each have a
+ * {@code Meaning}; the resource {@code web/answers.txt} describes the answers of views, and of
+ * calls that build JSON trees. A new area is listed in {@code Areas}.
  *
  * <p>The page itself is in the folder {@code webroot} at the top of the repository; {@code
  * js/app.js} lists its pages. They use calls and views by name, with {@code call} and {@code watch}

@@ -78,6 +78,21 @@ public final class RecordJson {
     return MAPPER.convertValue(json, type);
   }
 
+  /** The type in JSON Schema of a field of this Java type. */
+  public static String schemaType(Type type) {
+    JavaType field = type(type);
+    Class<?> value =
+        (field.hasRawClass(Optional.class) ? field.containedType(0) : field).getRawClass();
+    return switch (value.getSimpleName()) {
+      case "String" -> "string";
+      case "int", "long", "Integer", "Long" -> "integer";
+      case "double", "Double" -> "number";
+      case "boolean", "Boolean" -> "boolean";
+      case "List", "JsonArray" -> "array";
+      default -> value.isEnum() ? "string" : "object";
+    };
+  }
+
   static JavaType type(Type type) {
     return MAPPER.constructType(type);
   }

@@ -13,6 +13,7 @@ import io.gofka.dashboard.cluster.Interests;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.Section;
 import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.RecordTime;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.dashboard.report.ReportedProducers;
 import io.gofka.metadata.image.ClusterImage;
@@ -350,7 +351,7 @@ public final class PolledCluster implements Cluster {
 
   @Override
   public Future<JsonObject> ask(String nodeId, String call, JsonObject request) {
-    return call.equals(RecordTimeAnswers.CALL)
+    return call.equals(RecordTime.CALL)
         ? RecordTimeAnswers.answer(source, new LeaderReports(this), request)
         : Future.failedFuture(new Refused(INTERNALS.why()));
   }

@@ -1,5 +1,8 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.Meaning;
+import io.gofka.dashboard.cluster.RecordJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,9 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The fields of an answer of the HTTP API, from the resource {@code answers.txt}.
+ * The fields of an answer of the HTTP API, from the record that its {@link Call} names, or else
+ * from the resource {@code answers.txt}.
  *
  * <p>Each paragraph there begins with a line of operation ids. Its other lines are {@code NAME,NAME
  * TYPE MEANING} with a type of JSON Schema, or {@code = SUMMARY}. An operation has the fields of
@@ -22,6 +27,23 @@ record AnswerDescription(Optional<String> summary, List<Property> properties) {
   private static final Map<String, List<String>> LINES_BY_OPERATION = read();
 
   record Property(String name, String type, String meaning) {}
+
+  static Optional<AnswerDescription> of(Call call) {
+    return call.answerType().map(AnswerDescription::of).or(() -> of(call.name()));
+  }
+
+  private static AnswerDescription of(Class<? extends Record> answer) {
+    return new AnswerDescription(
+        Optional.empty(),
+        Stream.of(answer.getRecordComponents())
+            .map(
+                field ->
+                    new Property(
+                        field.getName(),
+                        RecordJson.schemaType(field.getGenericType()),
+                        field.getAnnotation(Meaning.class).value()))
+            .toList());
+  }
 
   static Optional<AnswerDescription> of(String operationId) {
     return Optional.ofNullable(LINES_BY_OPERATION.get(operationId)).map(AnswerDescription::parse);

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Describes the HTTP API in the form of OpenAPI 3.1. */
 final class OpenApi {
@@ -78,7 +79,7 @@ final class OpenApi {
             .put("summary", call.summary())
             .put("description", needs(call.access()))
             .put("parameters", parameters)
-            .put("responses", responses(call.name()));
+            .put("responses", responses(AnswerDescription.of(call)));
     if (!call.method().equals("GET")) {
       JsonObject schema =
           new JsonObject()
@@ -116,7 +117,7 @@ final class OpenApi {
                 .orElse("The current state of the view " + view.name() + "."))
         .put("description", needs(view.access()))
         .put("parameters", new JsonArray().add(query))
-        .put("responses", responses(id));
+        .put("responses", responses(AnswerDescription.of(id)));
   }
 
   private static String needs(Access access) {
@@ -140,10 +141,9 @@ final class OpenApi {
     };
   }
 
-  private static JsonObject answerSchema(String operationId) {
+  private static JsonObject answerSchema(Optional<AnswerDescription> described) {
     JsonObject schema = JsonObject.of("type", "object");
-    AnswerDescription.of(operationId)
-        .ifPresent(answer -> schema.put("properties", properties(answer)));
+    described.ifPresent(answer -> schema.put("properties", properties(answer)));
     return schema;
   }
 
@@ -157,13 +157,13 @@ final class OpenApi {
     return properties;
   }
 
-  private static JsonObject responses(String operationId) {
+  private static JsonObject responses(Optional<AnswerDescription> described) {
     return new JsonObject()
         .put(
             "200",
             new JsonObject()
                 .put("description", "The answer")
-                .put("content", json(answerSchema(operationId))))
+                .put("content", json(answerSchema(described))))
         .put("default", new JsonObject().put("$ref", "#/components/responses/Error"));
   }
 

@@ -9,6 +9,7 @@ import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.Gap;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.support.InCi;
 import io.vertx.core.json.JsonObject;
@@ -68,7 +69,7 @@ class PolledLagTest {
     kafka.committed = 40;
     kafka.watch();
 
-    JsonObject shown = GroupFigures.of(lag());
+    JsonObject shown = RecordJson.of(GroupFigures.of(lag()));
 
     assertEquals("lag unknown", shown.getString("words"));
     assertEquals(600, shown.getLong("records"));
@@ -103,7 +104,7 @@ class PolledLagTest {
     kafka.brokers.lead(new TopicPartition("t0", 4), -1);
     kafka.pass(2);
 
-    JsonObject shown = GroupFigures.of(lag());
+    JsonObject shown = RecordJson.of(GroupFigures.of(lag()));
     assertEquals("lag unknown", shown.getString("words"));
     assertFalse(shown.containsKey("records"));
   }

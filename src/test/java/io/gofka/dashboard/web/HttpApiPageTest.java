@@ -59,7 +59,7 @@ class HttpApiPageTest {
           .computeIfAbsent(call.path().split("/")[1], first -> new StringBuilder())
           .append(heading(call.method() + " " + call.path(), prose(call.summary()), call.access()))
           .append(request(call.fields()))
-          .append(answer(description(call.name())));
+          .append(answer(AnswerDescription.of(call).orElseGet(() -> description(call.name()))));
     }
     StringBuilder page = new StringBuilder(HEADING);
     sections.forEach((name, text) -> page.append("\n## /" + name + "\n" + text));

@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.DemoClients.Client;
 import io.gofka.dashboard.report.ReportedProducers;
@@ -105,7 +106,8 @@ final class FlowClients {
       JsonObject shown =
           group == null
               ? new JsonObject().put("level", "info").put("words", "has read nothing yet")
-              : GroupFigures.of(group).put("reads", Math.round(group.readsPerSecond()));
+              : RecordJson.of(GroupFigures.of(group))
+                  .put("reads", Math.round(group.readsPerSecond()));
       of.put(name, withState(shown, demo.get(name)));
     }
     return side(readerOrder, of, names.size());

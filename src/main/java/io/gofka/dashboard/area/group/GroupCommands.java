@@ -5,6 +5,7 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Meaning;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
@@ -18,6 +19,21 @@ import java.util.List;
 /** Deletes groups and what they have committed, removes members, and tells rebalances. */
 final class GroupCommands {
   static final Field GROUP = Field.required("group", Field.Type.TEXT, "Name of the group.");
+
+  private static final String NAME = "The group's name.";
+
+  record Changed(@Meaning(NAME) String group) {}
+
+  private record Forgotten(
+      @Meaning(NAME) String group, @Meaning("The topic's name.") String topic) {}
+
+  private record Removed(
+      @Meaning(NAME) String group, @Meaning("The removed member.") String member) {}
+
+  private record Offsets(
+      @Meaning("Each has `group`, `topic`, `partition` and `offset`.") JsonArray committed,
+      @Meaning("For each topic, the call of `gofka groups reset` that commits these offsets.")
+          List<String> commands) {}
 
   private final ClientAnswers client;
 
@@ -35,6 +51,7 @@ final class GroupCommands {
             Permission.onGroup(Operation.DELETE),
             "Deletes a group that has no members, with all its offsets.",
             List.of(GROUP),
+            Changed.class,
             this::delete),
         new Call(
             "group.forget",
@@ -44,6 +61,7 @@ final class GroupCommands {
             Permission.onGroup(Operation.DELETE).and(Permission.onTopic(Operation.READ)),
             "Deletes a group's offsets in a topic that it no longer reads.",
             List.of(GROUP, Field.required("topic", Field.Type.TEXT, "Name of the topic.")),
+            Forgotten.class,
             this::forget),
         new Call(
             "group.remove",
@@ -54,6 +72,7 @@ final class GroupCommands {
             "Removes a member from a classic or consumer group. A member that still runs joins again.",
             List.of(
                 GROUP, Field.required("member", Field.Type.TEXT, "Its member id or instance id.")),
+            Removed.class,
             this::remove),
         new Call(
             "group.history",
@@ -72,10 +91,11 @@ final class GroupCommands {
             Permission.onGroup(Operation.DESCRIBE),
             "Tells a group's committed offsets, and the commands that put them back after a deletion.",
             List.of(GROUP),
+            Offsets.class,
             this::offsets));
   }
 
-  private Future<JsonObject> offsets(Arguments wanted) {
+  private Future<Offsets> offsets(Arguments wanted) {
     String group = wanted.text("group");
     return client
         .ask(
@@ -83,9 +103,7 @@ final class GroupCommands {
             "The offsets of " + group + " can’t be shown.",
             gofka -> Tools.of(gofka).groups().committedOffsets(group))
         .map(offsets -> new SavedOffsets(group, offsets))
-        .map(
-            it ->
-                JsonObject.of("committed", it.json(), "commands", new JsonArray(it.commands(""))));
+        .map(it -> new Offsets(it.json(), it.commands("")));
   }
 
   private Future<JsonObject> history(Arguments wanted) {
@@ -105,7 +123,7 @@ final class GroupCommands {
                                 + ", or its coordinator runs an earlier release.")));
   }
 
-  private Future<JsonObject> remove(Arguments wanted) {
+  private Future<Removed> remove(Arguments wanted) {
     String group = wanted.text("group");
     String member = wanted.text("member");
     return client
@@ -117,10 +135,10 @@ final class GroupCommands {
                     .groups()
                     .planRemoveMember(group, member)
                     .flatMap(plan -> plan.apply()))
-        .map(done -> new JsonObject().put("group", group).put("member", member));
+        .map(done -> new Removed(group, member));
   }
 
-  private Future<JsonObject> delete(Arguments wanted) {
+  private Future<Changed> delete(Arguments wanted) {
     String group = wanted.text("group");
     String undone = group + " was not deleted.";
     return client
@@ -128,10 +146,10 @@ final class GroupCommands {
             wanted.caller(),
             undone,
             gofka -> gofka.admin().planDeleteGroup(group).flatMap(plan -> plan.apply()))
-        .map(done -> new JsonObject().put("group", group));
+        .map(done -> new Changed(group));
   }
 
-  private Future<JsonObject> forget(Arguments wanted) {
+  private Future<Forgotten> forget(Arguments wanted) {
     String group = wanted.text("group");
     String topic = wanted.text("topic");
     return client
@@ -139,6 +157,6 @@ final class GroupCommands {
             wanted.caller(),
             "The positions of " + group + " in " + topic + " were not deleted.",
             gofka -> gofka.admin().planDeleteOffsets(group, topic).flatMap(plan -> plan.apply()))
-        .map(done -> new JsonObject().put("group", group).put("topic", topic));
+        .map(done -> new Forgotten(group, topic));
   }
 }

@@ -1,50 +1,54 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.area.group.GroupLag.Trend;
-import io.gofka.dashboard.report.ReportedGroup;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
 
-/** Figures of groups as views send them, rounded so that what looks the same isn't sent again. */
-public final class GroupFigures {
+/**
+ * What each view shows of a group, rounded so that what looks the same isn't sent again. A figure
+ * is empty while it is unknown.
+ *
+ * @param behind the lag in seconds
+ * @param exact false if {@code behind} is an estimate
+ */
+public record GroupFigures(
+    String level,
+    String words,
+    int members,
+    Optional<Double> behind,
+    boolean exact,
+    Optional<Long> records) {
   private static final long TENTHS_BELOW_MS = 10_000;
-
-  private GroupFigures() {}
 
   /** Below ten seconds with one decimal place. */
   public static double seconds(long ms) {
     return ms < TENTHS_BELOW_MS ? Math.round(ms / 100.0) / 10.0 : Math.round(ms / 1_000.0);
   }
 
-  /** What a list and a page of its own both show. */
-  public static JsonObject of(GroupLag group) {
-    JsonObject figures =
-        new JsonObject()
-            .put("level", level(group))
-            .put("words", group.trend().word())
-            .put("members", group.members())
-            .put("behind", seconds(group.behindMs()))
-            .put("exact", group.exact())
-            .put("records", group.records());
-    return withoutUnknown(figures, group, "behind");
+  public static GroupFigures of(GroupLag group) {
+    return new GroupFigures(
+        level(group),
+        group.trend().word(),
+        group.members(),
+        age(group, seconds(group.behindMs())),
+        group.exact(),
+        records(group, group.records()));
   }
 
-  /** Removes {@code records} and the field with the age, as far as they are unknown. */
-  public static JsonObject withoutUnknown(JsonObject figures, GroupLag group, String age) {
-    if (!group.knowsAge()) {
-      figures.remove(age);
-    }
-    if (!group.knowsRecords()) {
-      figures.remove("records");
-    }
-    return figures;
+  /** An age of the group's lag, if such ages are known. */
+  public static <T> Optional<T> age(GroupLag group, T age) {
+    return group.knowsAge() ? Optional.of(age) : Optional.empty();
   }
 
-  /** The same with its type, and in {@code unread} why records don't reach it. */
-  static JsonObject of(GroupLag group, ReportedGroup report) {
-    JsonObject figures = of(group).put("type", report.type());
-    group.trouble().ifPresent(trouble -> figures.put("unread", trouble.kind().words()));
-    return figures;
+  /** A number of records that the group lags, if such numbers are known. */
+  public static Optional<Long> records(GroupLag group, long records) {
+    return group.knowsRecords() ? Optional.of(records) : Optional.empty();
+  }
+
+  /** Why records don't reach the group. */
+  static Optional<String> unread(GroupLag group) {
+    return group.trouble().map(trouble -> trouble.kind().words());
   }
 
   /** {@code ok}, {@code info} or {@code warn}. */
@@ -60,11 +64,7 @@ public final class GroupFigures {
   }
 
   /** Seconds behind, the oldest first, -1 for times at which nobody looked. */
-  static JsonArray line(long[] history) {
-    JsonArray line = new JsonArray();
-    for (long ms : history) {
-      line.add(ms < 0 ? -1 : Math.round(ms / 1_000.0));
-    }
-    return line;
+  static List<Long> line(long[] history) {
+    return LongStream.of(history).mapToObj(ms -> ms < 0 ? -1 : Math.round(ms / 1_000.0)).toList();
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.area.group.GroupCommands.Changed;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -14,15 +15,15 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Meaning;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
+import io.gofka.dashboard.report.RecordTime;
 import io.gofka.platform.security.Operation;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,6 +45,25 @@ final class GroupMoves {
   private static final int MAX_PLANS = 500;
 
   private static final int MAX_DRAWN = 6;
+
+  private static final String OFFSETS =
+      "The numbers of offsets that the group would read again, and skip.";
+  private static final String RATES =
+      "Records per second that the group reads, and that are produced.";
+
+  private record Plan(
+      @Meaning(OFFSETS) long again,
+      @Meaning(OFFSETS) long skipped,
+      @Meaning("The number of partitions in the plan.") int partitions,
+      @Meaning(
+              "The first partitions, each with `topic`, `partition` and `again`, which is negative for skipped records.")
+          List<Row> rows,
+      @Meaning("The number of members. A reset needs 0.") int members,
+      @Meaning(RATES) long reads,
+      @Meaning(RATES) long arrive) {}
+
+  /** {@code was} and {@code then} are the ages in seconds of the next record, before and after. */
+  private record Row(String topic, int partition, long again, double was, double then) {}
 
   private final DashboardContext context;
 
@@ -76,6 +96,7 @@ final class GroupMoves {
             Permission.onGroup(Operation.DESCRIBE),
             "Tells what a group would read again or skip after a reset of its offsets. Changes nothing.",
             fields,
+            Plan.class,
             this::plan),
         new Call(
             "group.move",
@@ -85,6 +106,7 @@ final class GroupMoves {
             Permission.onGroup(Operation.READ),
             "Resets the offsets of a group that has no members.",
             fields,
+            Changed.class,
             this::move));
   }
 
@@ -216,7 +238,7 @@ final class GroupMoves {
 
   // ---- the calls
 
-  private Future<JsonObject> plan(Arguments wanted) {
+  private Future<Plan> plan(Arguments wanted) {
     String group = wanted.text("group");
     String undone = group + " can’t be moved there.";
     Optional<GroupLag> known = context.lags().of(group);
@@ -235,34 +257,39 @@ final class GroupMoves {
         .toList();
   }
 
-  private Future<JsonObject> show(List<PartitionReset> moves, Optional<GroupLag> known) {
+  private Future<Plan> show(List<PartitionReset> moves, Optional<GroupLag> known) {
     List<PartitionReset> drawn =
         moves.stream()
             .limit(MAX_DRAWN)
             .sorted(Comparator.comparing(PartitionReset::partition))
             .toList();
-    return agesOf(drawn)
+    return timesOf(drawn)
         .map(
-            ages -> {
-              JsonArray rows = new JsonArray();
-              for (PartitionReset move : drawn) {
-                rows.add(
-                    new JsonObject()
-                        .put("topic", move.partition().topic())
-                        .put("partition", move.partition().partition())
-                        .put("again", move.readAgain() - move.skipped())
-                        .put("was", ages.getOrDefault(text(move, move.nextOffset()), 0.0))
-                        .put("then", ages.getOrDefault(text(move, move.to()), 0.0)));
-              }
-              return new JsonObject()
-                  .put("again", moves.stream().mapToLong(PartitionReset::readAgain).sum())
-                  .put("skipped", moves.stream().mapToLong(PartitionReset::skipped).sum())
-                  .put("partitions", moves.size())
-                  .put("rows", rows)
-                  .put("members", known.map(GroupLag::members).orElse(0))
-                  .put("reads", Math.round(known.map(GroupLag::readsPerSecond).orElse(0.0)))
-                  .put("arrive", Math.round(arriving(moves)));
-            });
+            times ->
+                new Plan(
+                    moves.stream().mapToLong(PartitionReset::readAgain).sum(),
+                    moves.stream().mapToLong(PartitionReset::skipped).sum(),
+                    moves.size(),
+                    drawn.stream().map(move -> row(move, times)).toList(),
+                    known.map(GroupLag::members).orElse(0),
+                    Math.round(known.map(GroupLag::readsPerSecond).orElse(0.0)),
+                    Math.round(arriving(moves))));
+  }
+
+  private Row row(PartitionReset move, Map<RecordTime.Place, RecordTime> times) {
+    return new Row(
+        move.partition().topic(),
+        move.partition().partition(),
+        move.readAgain() - move.skipped(),
+        age(times.get(from(move))),
+        age(times.get(to(move))));
+  }
+
+  private double age(RecordTime time) {
+    return Optional.ofNullable(time)
+        .flatMap(RecordTime::at)
+        .map(atMs -> GroupFigures.seconds(Math.max(0, context.cluster().nowMs() - atMs)))
+        .orElse(0.0);
   }
 
   /** Records a second that are written to these partitions. */
@@ -274,51 +301,33 @@ final class GroupMoves {
         .sum();
   }
 
-  private static String text(PartitionReset move, long offset) {
-    return move.partition().topic() + "/" + move.partition().partition() + "/" + offset;
+  private static RecordTime.Place from(PartitionReset move) {
+    return new RecordTime.Place(move.partition(), move.nextOffset());
   }
 
-  /** How many seconds ago the records were written between which the group moves. */
-  private Future<Map<String, Double>> agesOf(List<PartitionReset> moves) {
+  private static RecordTime.Place to(PartitionReset move) {
+    return new RecordTime.Place(move.partition(), move.to());
+  }
+
+  /** When the records were written between which the group moves. */
+  private Future<Map<RecordTime.Place, RecordTime>> timesOf(List<PartitionReset> moves) {
     LeaderReports leaders = new LeaderReports(context.cluster());
-    SortedMap<String, List<String>> questions = new TreeMap<>();
+    SortedMap<String, List<RecordTime.Place>> questions = new TreeMap<>();
     for (PartitionReset move : moves) {
       leaders
           .log(move.partition())
-          .ifPresent(
-              log -> {
-                List<String> records =
-                    questions.computeIfAbsent(log.leader(), first -> new ArrayList<>());
-                records.add(text(move, move.nextOffset()));
-                records.add(text(move, move.to()));
-              });
+          .map(log -> questions.computeIfAbsent(log.leader(), first -> new ArrayList<>()))
+          .ifPresent(places -> places.addAll(List.of(from(move), to(move))));
     }
-    Map<String, Double> ages = new HashMap<>();
+    Map<RecordTime.Place, RecordTime> times = new HashMap<>();
     List<Future<?>> asked = new ArrayList<>();
     questions.forEach(
-        (leader, records) ->
-            asked.add(
-                context
-                    .cluster()
-                    .ask(
-                        leader,
-                        RecordTimes.CALL,
-                        new JsonObject().put("records", String.join(",", records)))
-                    .onSuccess(answer -> addAges(answer, ages))));
-    return Future.join(asked).transform(done -> Future.succeededFuture(ages)); // Only a picture.
+        (leader, places) ->
+            asked.add(RecordTime.ask(context.cluster(), leader, places).onSuccess(times::putAll)));
+    return Future.join(asked).transform(done -> Future.succeededFuture(times)); // Only a picture.
   }
 
-  private void addAges(JsonObject answer, Map<String, Double> ages) {
-    for (Map.Entry<String, Object> record : answer) {
-      Long atMs = ((JsonObject) record.getValue()).getLong("at");
-      if (atMs != null) {
-        long ageMs = Math.max(0, context.cluster().nowMs() - atMs);
-        ages.put(record.getKey(), GroupFigures.seconds(ageMs));
-      }
-    }
-  }
-
-  private Future<JsonObject> move(Arguments wanted) {
+  private Future<Changed> move(Arguments wanted) {
     String group = wanted.text("group");
     String undone = group + " was not moved.";
     return positions(wanted)
@@ -329,7 +338,7 @@ final class GroupMoves {
               return each(plans, plan -> Gofka.toFuture(plan.apply()).map(moved -> true), done)
                   .recover(cause -> Future.failedFuture(partly(done.size(), plans.size(), cause)));
             })
-        .map(done -> new JsonObject().put("group", group))
+        .map(done -> new Changed(group))
         .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
   }
 

@@ -1,6 +1,8 @@
 package io.gofka.dashboard.area.group;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.RecordJson;
@@ -11,8 +13,8 @@ import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.streams.topology.InternalTopics;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,20 +22,53 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/**
- * One group, partition by partition.
- *
- * <p>{@code {known, group, type, unread, lostAt, history, state, protocol, level, words, members,
- * behind, exact, records, reads, topics: [name], partitions, found, page, pages, order: [key],
- * rows: {key: {topic, partition, member, offset, end, records, behind, exact}}, who: {memberId:
- * {name, client, host, partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs,
- * streams, why}}. {@code why} is from {@link LagCauses}. {@code streams} says that a {@link
- * StreamsView} may have more. {@code runs} says that a node runs the members for the dashboard,
- * where they can be changed. Without {@code group} there is none of this name. A partition of which
- * nothing was committed has no offset.
- */
+/** One group, partition by partition. */
 final class GroupView implements View {
   private static final int PAGE_ROWS = 60;
+
+  private record NoGroup(boolean known) {}
+
+  /**
+   * @param why from {@link LagCauses}
+   * @param runs whether a node runs the members for the dashboard, where they can be changed
+   * @param streams whether a {@link StreamsView} may have more
+   */
+  private record Page(
+      @JsonUnwrapped GroupFigures figures,
+      String type,
+      Optional<String> unread,
+      Optional<JsonObject> history,
+      Optional<Long> lostAt,
+      Optional<JsonObject> why,
+      boolean known,
+      String group,
+      String state,
+      String protocol,
+      long reads,
+      List<String> topics,
+      int partitions,
+      int found,
+      int page,
+      int pages,
+      List<String> order,
+      Map<String, Row> rows,
+      Map<String, Members.Shown> who,
+      List<ReportedGroup.News> news,
+      boolean runs,
+      boolean streams) {}
+
+  /** A partition of which nothing was committed has no offset. */
+  private record Row(
+      String topic,
+      int partition,
+      String member,
+      Optional<Long> offset,
+      Optional<Long> end,
+      Optional<Long> records,
+      Optional<Double> behind,
+      Optional<Boolean> exact) {}
+
+  private record Interest(Map<String, Boolean> names) {}
 
   private final Cluster cluster;
   private final Caller caller;
@@ -59,71 +94,58 @@ final class GroupView implements View {
     this.wanted = wanted;
     this.reports = new FirstReports(cluster.nowMs());
     this.interest =
-        cluster.interest(
-            ReportedGroup.SECTION, new JsonObject().put("names", new JsonObject().put(name, true)));
+        cluster.interest(ReportedGroup.SECTION, RecordJson.of(new Interest(Map.of(name, true))));
   }
 
   @Override
   public JsonObject show() {
     Optional<GroupLag> found = lags.of(name);
     if (found.isEmpty()) {
-      return new JsonObject().put("known", reports.haveCome(cluster));
+      return RecordJson.of(new NoGroup(reports.haveCome(cluster)));
     }
     GroupLag group = found.get();
     ReportedGroup report = lags.report(name);
     Members members = Members.of(report.who().orElse(Map.of()), group);
     SortedSet<TopicPartition> partitions = partitions(group, members);
     if (!topics(partitions).stream().allMatch(caller::seesTopic)) {
-      return new JsonObject().put("known", true);
+      return RecordJson.of(new NoGroup(true));
     }
     List<TopicPartition> matching = wanted.matching(partitions, group, members);
     int pages = Math.max(1, (matching.size() + PAGE_ROWS - 1) / PAGE_ROWS);
     int shown = Math.min(wanted.page(), pages);
-    JsonArray order = new JsonArray();
-    JsonObject rows = new JsonObject();
+    Map<String, Row> rows = new LinkedHashMap<>();
     LeaderReports leaders = new LeaderReports(cluster);
     matching.stream()
         .skip((shown - 1L) * PAGE_ROWS)
         .limit(PAGE_ROWS)
         .forEach(
-            partition -> {
-              order.add(partition.toString());
-              rows.put(partition.toString(), row(partition, group, members, leaders));
-            });
-    JsonObject figures = GroupFigures.of(group, report);
-    if (seesHistory(report)) {
-      figures.put("history", report.history().orElseThrow());
-    } else {
-      members.shown().forEach(member -> ((JsonObject) member.getValue()).remove("target"));
-    }
-    group
-        .trouble()
-        .filter(trouble -> trouble.sinceMs() > 0)
-        .ifPresent(lost -> figures.put("lostAt", lost.sinceMs()));
-    causes
-        .onShown(group, report, members, caller)
-        .ifPresent(cause -> figures.put("why", cause.json()));
-    return figures
-        .put("known", true)
-        .put("group", name)
-        .put("state", group.state())
-        .put("protocol", group.protocol())
-        .put("reads", Math.round(group.readsPerSecond()))
-        .put("topics", new JsonArray(topics(partitions)))
-        .put("partitions", partitions.size())
-        .put("found", matching.size())
-        .put("page", shown)
-        .put("pages", pages)
-        .put("order", order)
-        .put("rows", rows)
-        .put("who", members.shown())
-        .put(
-            "news",
-            caller.mayOnEvery(Operation.DESCRIBE, ResourceType.TOPIC)
-                ? RecordJson.list(report.news().orElse(List.of()))
-                : new JsonArray())
-        .put("runs", runsHere())
-        .put("streams", seesStreamsTopic());
+            partition -> rows.put(partition.toString(), row(partition, group, members, leaders)));
+    boolean seesHistory = seesHistory(report);
+    boolean seesNews = caller.mayOnEvery(Operation.DESCRIBE, ResourceType.TOPIC);
+    return RecordJson.of(
+        new Page(
+            GroupFigures.of(group),
+            report.type(),
+            GroupFigures.unread(group),
+            report.history().filter(history -> seesHistory),
+            group.trouble().map(GroupTrouble::sinceMs).filter(sinceMs -> sinceMs > 0),
+            causes.onShown(group, report, members, caller).map(cause -> cause.json()),
+            true,
+            name,
+            group.state(),
+            group.protocol(),
+            Math.round(group.readsPerSecond()),
+            topics(partitions),
+            partitions.size(),
+            matching.size(),
+            shown,
+            pages,
+            List.copyOf(rows.keySet()),
+            rows,
+            members.shown(group, seesHistory),
+            report.news().filter(news -> seesNews).orElse(List.of()),
+            runsHere(),
+            seesStreamsTopic()));
   }
 
   /** A partition that has never had an owner has no offset either, and must be shown too. */
@@ -167,29 +189,23 @@ final class GroupView implements View {
     return partitions.stream().map(TopicPartition::topic).distinct().toList();
   }
 
-  private JsonObject row(
+  private Row row(
       TopicPartition partition, GroupLag group, Members members, LeaderReports leaders) {
-    JsonObject row =
-        new JsonObject()
-            .put("topic", partition.topic())
-            .put("partition", partition.partition())
-            .put("member", members.nameOf(partition));
-    Optional.ofNullable(group.partitions().get(partition))
-        .ifPresentOrElse(
-            lag ->
-                row.put("offset", lag.offset())
-                    .put("end", lag.end())
-                    .put("records", lag.records())
-                    .put("behind", GroupFigures.seconds(lag.behindMs()))
-                    .put("exact", lag.exact()),
-            () -> leaders.log(partition).ifPresent(log -> row.put("end", log.end())));
-    if (!group.knowsAge() && !row.getBoolean("exact", false)) {
-      row.remove("behind");
-      Optional.ofNullable(lags.report(name).positions().get(partition.topic()))
-          .map(positions -> positions.get(partition.partition()))
-          .ifPresent(committed -> row.put("offset", committed.offset()));
-    }
-    return row;
+    Optional<PartitionLag> lag = Optional.ofNullable(group.partitions().get(partition));
+    boolean knowsAge = group.knowsAge() || lag.filter(PartitionLag::exact).isPresent();
+    Optional<Long> committed =
+        Optional.ofNullable(lags.report(name).positions().get(partition.topic()))
+            .map(positions -> positions.get(partition.partition()))
+            .map(ReportedGroup.Position::offset);
+    return new Row(
+        partition.topic(),
+        partition.partition(),
+        members.nameOf(partition),
+        committed.filter(offset -> !knowsAge).or(() -> lag.map(PartitionLag::offset)),
+        lag.map(PartitionLag::end).or(() -> leaders.log(partition).map(log -> log.end())),
+        lag.map(PartitionLag::records),
+        lag.filter(known -> knowsAge).map(known -> GroupFigures.seconds(known.behindMs())),
+        lag.map(PartitionLag::exact));
   }
 
   @Override

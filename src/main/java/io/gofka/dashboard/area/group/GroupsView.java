@@ -1,20 +1,30 @@
 package io.gofka.dashboard.area.group;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/**
- * One page of the list of groups.
- *
- * <p>{@code {known, groups, behind, found, page, pages, order: [name], rows: {name: {type, unread,
- * level, words, members, behind, exact, records, line: [seconds]}}}}. {@code known} is false until
- * the brokers have reported.
- */
+/** One page of the list of groups. */
 final class GroupsView implements View {
+  private record Page(
+      boolean known,
+      int groups,
+      int found,
+      int page,
+      int pages,
+      List<String> order,
+      Map<String, Row> rows) {}
+
+  private record Row(
+      @JsonUnwrapped GroupFigures figures, String type, Optional<String> unread, List<Long> line) {}
+
   private final Cluster cluster;
   private final Caller caller;
   private final GroupLags lags;
@@ -33,23 +43,26 @@ final class GroupsView implements View {
   public JsonObject show() {
     List<GroupLag> all = lags.all().stream().filter(group -> group.isSeenBy(caller)).toList();
     List<GroupLag> matching = order.matching(all);
-    JsonArray names = new JsonArray();
-    JsonObject rows = new JsonObject();
+    Map<String, Row> rows = new LinkedHashMap<>();
     for (GroupLag group : order.onPage(matching)) {
-      names.add(group.group());
+      String name = group.group();
       rows.put(
-          group.group(),
-          GroupFigures.of(group, lags.report(group.group()))
-              .put("line", GroupFigures.line(lags.history(group.group()))));
+          name,
+          new Row(
+              GroupFigures.of(group),
+              lags.report(name).type(),
+              GroupFigures.unread(group),
+              GroupFigures.line(lags.history(name))));
     }
     int pages = GroupOrder.pages(matching.size());
-    return new JsonObject()
-        .put("known", !all.isEmpty() || reports.haveCome(cluster))
-        .put("groups", all.size())
-        .put("found", matching.size())
-        .put("page", Math.min(order.page(), pages))
-        .put("pages", pages)
-        .put("order", names)
-        .put("rows", rows);
+    return RecordJson.of(
+        new Page(
+            !all.isEmpty() || reports.haveCome(cluster),
+            all.size(),
+            matching.size(),
+            Math.min(order.page(), pages),
+            pages,
+            List.copyOf(rows.keySet()),
+            rows));
   }
 }

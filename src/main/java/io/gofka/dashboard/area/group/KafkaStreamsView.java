@@ -38,7 +38,7 @@ final class KafkaStreamsView implements View {
               "The topology of " + group + " can't be read.",
               kafka -> Tools.of(kafka).groups().withTopologyDescription(group))
           .map(described -> RecordJson.of(KafkaStreamsGraph.of(described, this::partitions)))
-          .otherwise(cause -> JsonObject.of("failure", cause.getMessage()))
+          .otherwise(cause -> RecordJson.of(new StreamsView.Failure(cause.getMessage())))
           .onSuccess(
               answer -> {
                 isAsking = false;

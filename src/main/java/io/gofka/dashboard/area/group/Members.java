@@ -3,11 +3,12 @@ package io.gofka.dashboard.area.group;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.report.ReportedGroup;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The members of a group: what people call them, and how far each of them is behind. */
@@ -20,9 +21,20 @@ final class Members {
   private record Member(
       String id, String name, ReportedGroup.Member who, long records, long behindMs) {}
 
+  record Shown(
+      String has,
+      Optional<String> target,
+      Optional<Integer> epoch,
+      String name,
+      String client,
+      String host,
+      int partitions,
+      Optional<Long> records,
+      Optional<Double> behind) {}
+
   private final Map<TopicPartition, String> names = new HashMap<>();
   private final Map<TopicPartition, Integer> readers = new HashMap<>();
-  private final JsonObject shown = new JsonObject();
+  private List<Member> furthestBehind;
 
   private Members() {}
 
@@ -33,7 +45,7 @@ final class Members {
     Members members = new Members();
     Map<String, Integer> uses = new HashMap<>();
     who.values().forEach(one -> uses.merge(callName(one), 1, Integer::sum));
-    List<Member> all =
+    members.furthestBehind =
         who.entrySet().stream()
             .map(
                 one -> {
@@ -48,10 +60,6 @@ final class Members {
             .sorted(Comparator.comparingLong(Member::behindMs).reversed())
             .limit(MAX_SHOWN)
             .toList();
-    all.forEach(
-        member ->
-            members.shown.put(
-                member.id, GroupFigures.withoutUnknown(shown(member), group, "behind")));
     return members;
   }
 
@@ -82,17 +90,18 @@ final class Members {
     return new Member(id, name, about, records, behindMs);
   }
 
-  private static JsonObject shown(Member member) {
-    JsonObject shown = new JsonObject().put("has", member.who.has());
-    member.who.target().ifPresent(target -> shown.put("target", target));
-    member.who.epoch().ifPresent(epoch -> shown.put("epoch", epoch));
-    return shown
-        .put("name", member.name)
-        .put("client", member.who.client())
-        .put("host", member.who.host())
-        .put("partitions", member.who.partitions().values().stream().mapToInt(List::size).sum())
-        .put("records", member.records)
-        .put("behind", GroupFigures.seconds(member.behindMs));
+  private static Shown shown(Member member, GroupLag group, boolean withTarget) {
+    ReportedGroup.Member who = member.who;
+    return new Shown(
+        who.has(),
+        who.target().filter(target -> withTarget),
+        who.epoch(),
+        member.name,
+        who.client(),
+        who.host(),
+        who.partitions().values().stream().mapToInt(List::size).sum(),
+        GroupFigures.records(group, member.records),
+        GroupFigures.age(group, GroupFigures.seconds(member.behindMs)));
   }
 
   /** All partitions that a member has. */
@@ -107,7 +116,9 @@ final class Members {
   }
 
   /** By member id. */
-  JsonObject shown() {
+  Map<String, Shown> shown(GroupLag group, boolean withTargets) {
+    Map<String, Shown> shown = new LinkedHashMap<>();
+    furthestBehind.forEach(member -> shown.put(member.id, shown(member, group, withTargets)));
     return shown;
   }
 }

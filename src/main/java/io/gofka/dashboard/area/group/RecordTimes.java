@@ -2,8 +2,9 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.Gap;
+import io.gofka.dashboard.report.RecordTime;
+import io.gofka.dashboard.report.RecordTime.Place;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,9 +17,6 @@ import java.util.Set;
 
 /** Asks leaders when records were written: each leader one question at a time, and seldom. */
 final class RecordTimes {
-  /** The call that answers; see {@link RecordTimesCall}. */
-  static final String CALL = "record-times";
-
   /** In one question. */
   static final int MAX_RECORDS = 50;
 
@@ -35,8 +33,8 @@ final class RecordTimes {
   private final Map<String, Long> notBeforeMs = new HashMap<>();
 
   private record Question(GroupPosition position, long offset) {
-    String text() {
-      return position.partition().topic() + "/" + position.partition().partition() + "/" + offset;
+    Place place() {
+      return new Place(position.partition(), offset);
     }
   }
 
@@ -102,9 +100,8 @@ final class RecordTimes {
 
   private Future<?> ask(String leader, List<Question> questions) {
     busy.add(leader);
-    List<String> records = questions.stream().map(Question::text).distinct().toList();
-    return cluster
-        .ask(leader, CALL, new JsonObject().put("records", String.join(",", records)))
+    List<Place> records = questions.stream().map(Question::place).distinct().toList();
+    return RecordTime.ask(cluster, leader, records)
         .onComplete(
             answer -> {
               long fetched = cluster.gap(Gap.Part.INTERNALS).isPresent() ? records.size() : 0;
@@ -119,14 +116,13 @@ final class RecordTimes {
     notBeforeMs.put(leader, cluster.nowMs() + pauseMs);
   }
 
-  private void answer(Question question, JsonObject answer) {
-    JsonObject found = answer.getJsonObject(question.text());
+  private void answer(Question question, Map<Place, RecordTime> answer) {
+    RecordTime found = answer.get(question.place());
     if (found != null) { // Otherwise it doesn't lead the partition any more.
-      Long atMs = found.getLong("at");
       question.position.onAnswer(
           question.offset,
-          found.getLong("offset"),
-          atMs == null ? OptionalLong.empty() : OptionalLong.of(atMs),
+          found.offset(),
+          found.at().map(OptionalLong::of).orElse(OptionalLong.empty()),
           cluster.nowMs());
     }
   }

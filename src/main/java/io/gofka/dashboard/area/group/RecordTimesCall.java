@@ -11,6 +11,9 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.cluster.RecordJson;
+import io.gofka.dashboard.report.RecordTime;
+import io.gofka.dashboard.report.RecordTime.Place;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
@@ -22,7 +25,9 @@ import io.gofka.protocol.record.RecordReader;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -51,7 +56,7 @@ final class RecordTimesCall {
 
   Call call() {
     return new Call(
-        RecordTimes.CALL,
+        RecordTime.CALL,
         "GET",
         "/record-times",
         Access.FIGURES,
@@ -77,21 +82,17 @@ final class RecordTimesCall {
               + RecordTimes.MAX_RECORDS
               + ". Ask for fewer at a time.");
     }
-    JsonObject answer = new JsonObject();
+    Map<String, RecordTime> answer = new LinkedHashMap<>();
     long endMs = Clock.SYSTEM.nowMs() + BUCKET_WAIT_MS;
     Future<Void> all = Future.succeededFuture();
     for (String record : records) {
-      String[] parts = record.split("/", -1);
-      if (parts.length != 3 || !parts[1].matches("\\d{1,9}") || !parts[2].matches("\\d{1,18}")) {
-        throw new Refused("“" + record + "” is not of the form topic/partition/offset.");
-      }
-      Optional<TopicImage> topic = context.cluster().image().topic(parts[0]);
-      int number = Integer.parseInt(parts[1]);
+      Place place = Place.parse(record);
+      Optional<TopicImage> topic = context.cluster().image().topic(place.partition().topic());
+      int number = place.partition().partition();
       if (topic.isPresent() && number < topic.get().partitions().size()) {
         TopicIdPartition partition = topic.get().partition(number);
-        long offset = Long.parseLong(parts[2]);
         all =
-            all.compose(previous -> find(partition, offset, MAX_SKIPPED, endMs))
+            all.compose(previous -> find(partition, place.offset(), MAX_SKIPPED, endMs))
                 .map(
                     found -> {
                       found.ifPresent(time -> answer.put(record, time));
@@ -99,14 +100,14 @@ final class RecordTimesCall {
                     });
       }
     }
-    return all.map(answer);
+    return all.map(found -> RecordJson.of(answer));
   }
 
   /**
    * Empty when this node isn't the leader, the offset is after the log's end, or the bucket is
    * late.
    */
-  private Future<Optional<JsonObject>> find(
+  private Future<Optional<RecordTime>> find(
       TopicIdPartition partition, long offset, int left, long endMs) {
     ReadRecords read =
         new ReadRecords(
@@ -135,9 +136,9 @@ final class RecordTimesCall {
                   .executeBlocking(() -> first(result, offset), false)
                   .compose(
                       found ->
-                          found.containsKey("at") || found.getLong("offset") == offset || left == 0
+                          found.at().isPresent() || found.offset() == offset || left == 0
                               ? Future.succeededFuture(Optional.of(found))
-                              : find(partition, found.getLong("offset"), left - 1, endMs));
+                              : find(partition, found.offset(), left - 1, endMs));
             });
   }
 
@@ -145,31 +146,27 @@ final class RecordTimesCall {
    * The first record from this offset on, with its time; without one the offset at which to go on,
    * which is the same at the end of the log.
    */
-  private static JsonObject first(ReadResult result, long offset) {
+  private static RecordTime first(ReadResult result, long offset) {
     try {
       ByteBuf bytes = (ByteBuf) result.records().part();
       if (bytes.readableBytes() < RecordBatch.HEADER_BYTES) {
-        return new JsonObject().put("offset", offset);
+        return RecordTime.none(offset);
       }
       RecordBatch batch = new RecordBatch(bytes, bytes.readerIndex());
       if (batch.isControl()) {
-        return new JsonObject().put("offset", batch.nextOffset());
+        return RecordTime.none(batch.nextOffset());
       }
       if (batch.maxTimestamp() - batch.baseTimestamp() <= SAME_TIME_MS) {
-        return new JsonObject()
-            .put("offset", Math.max(offset, batch.baseOffset()))
-            .put("at", batch.baseTimestamp());
+        return RecordTime.of(Math.max(offset, batch.baseOffset()), batch.baseTimestamp());
       }
       try (RecordReader records = new RecordReader(batch)) {
         while (records.next()) {
           if (records.offset() >= offset) {
-            return new JsonObject()
-                .put("offset", records.offset())
-                .put("at", records.timestampMs());
+            return RecordTime.of(records.offset(), records.timestampMs());
           }
         }
       }
-      return new JsonObject().put("offset", batch.nextOffset()); // Compaction has removed the rest.
+      return RecordTime.none(batch.nextOffset()); // Compaction has removed the rest.
     } finally {
       result.records().release();
     }

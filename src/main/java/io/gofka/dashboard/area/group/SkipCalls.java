@@ -7,6 +7,7 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Meaning;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
@@ -14,12 +15,13 @@ import io.gofka.tools.lag.LagAdmin;
 import io.gofka.tools.lag.SkipTarget;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
 
 /** Lets a group skip a record. */
 final class SkipCalls {
+  private record Skip(@Meaning("What the group skips, in words.") String plan) {}
+
   private final ClientAnswers client;
 
   SkipCalls(ClientAnswers client) {
@@ -44,6 +46,7 @@ final class SkipCalls {
             Permission.onGroup(Operation.DESCRIBE).and(Permission.onTopic(Operation.READ)),
             "Tells whether a group can skip a record. Changes nothing.",
             fields,
+            Skip.class,
             this::preview),
         new Call(
             "group.skip",
@@ -53,18 +56,19 @@ final class SkipCalls {
             Permission.onGroup(Operation.READ).and(Permission.onTopic(Operation.READ)),
             "Lets a group without members skip a record. Refuses if the group is past the record, or would skip other records too.",
             fields,
+            Skip.class,
             this::skip));
   }
 
-  private Future<JsonObject> preview(Arguments wanted) {
+  private Future<Skip> preview(Arguments wanted) {
     return plan(wanted, "The record can’t be skipped.", plan -> Uni.createFrom().voidItem());
   }
 
-  private Future<JsonObject> skip(Arguments wanted) {
+  private Future<Skip> skip(Arguments wanted) {
     return plan(wanted, "The record was not skipped.", PlannedReset::apply);
   }
 
-  private Future<JsonObject> plan(
+  private Future<Skip> plan(
       Arguments wanted, String undone, Function<PlannedReset, Uni<?>> action) {
     SkipTarget target = target(wanted, undone);
     return client
@@ -72,7 +76,7 @@ final class SkipCalls {
             wanted.caller(),
             undone,
             gofka -> new LagAdmin(gofka).planSkip(wanted.text("group"), target).call(action))
-        .map(plan -> JsonObject.of("plan", plan + "."));
+        .map(plan -> new Skip(plan + "."));
   }
 
   private static SkipTarget target(Arguments wanted, String undone) {

@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.group;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.streams.StreamsStatus.Phase;
@@ -32,6 +33,10 @@ import java.util.UUID;
  */
 final class StreamsView implements View {
   private static final int PAGE_ROWS = 20;
+
+  record Failure(String failure) {}
+
+  private record Page(int rows, int page, int pages) {}
 
   private final DashboardContext context;
   private final String name;
@@ -65,7 +70,7 @@ final class StreamsView implements View {
   public JsonObject show() {
     maybeRead();
     return failure
-        .map(why -> JsonObject.of("failure", why))
+        .map(why -> RecordJson.of(new Failure(why)))
         .or(() -> application.map(this::json))
         .orElseGet(JsonObject::new);
   }
@@ -156,8 +161,6 @@ final class StreamsView implements View {
             .limit(PAGE_ROWS)
             .toList();
     return SummaryJson.of(summary, tasks, withProblems)
-        .put("rows", rows)
-        .put("page", shown)
-        .put("pages", pages);
+        .mergeIn(RecordJson.of(new Page(rows, shown, pages)));
   }
 }

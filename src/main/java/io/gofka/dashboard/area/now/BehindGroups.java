@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
 import io.gofka.dashboard.area.now.Health.Laggard;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -54,21 +55,18 @@ record BehindGroups(List<GroupLag> groups) {
   JsonObject show() {
     JsonObject shown = new JsonObject();
     for (GroupLag group : groups) {
-      JsonObject row =
-          new JsonObject()
-              .put("group", group.group())
-              .put("behindMs", group.steadyMs())
-              .put("records", group.records())
-              .put("level", group.trouble().isPresent() ? "warn" : GroupFigures.level(group))
-              .put(
-                  "word",
-                  group
-                      .trouble()
-                      .map(trouble -> trouble.kind().words())
-                      .orElse(group.trend().word()));
-      shown.put(
-          Integer.toString(shown.size()), GroupFigures.withoutUnknown(row, group, "behindMs"));
+      var row =
+          new Row(
+              group.group(),
+              GroupFigures.age(group, group.steadyMs()),
+              GroupFigures.records(group, group.records()),
+              group.trouble().isPresent() ? "warn" : GroupFigures.level(group),
+              group.trouble().map(trouble -> trouble.kind().words()).orElse(group.trend().word()));
+      shown.put(Integer.toString(shown.size()), RecordJson.of(row));
     }
     return shown;
   }
+
+  private record Row(
+      String group, Optional<Long> behindMs, Optional<Long> records, String level, String word) {}
 }

@@ -5,12 +5,14 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.report.ReportedProducers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Who writes to a topic and who reads it, while somebody looks. */
@@ -59,7 +61,7 @@ final class TopicUse {
     Map<String, Object> worst = new LinkedHashMap<>();
     for (GroupLag group : lags.readersOf(topic)) {
       if (worst.size() < MAX_SHOWN && caller.seesGroup(group.group())) {
-        worst.put(group.group(), GroupFigures.withoutUnknown(behind(group), group, "seconds"));
+        worst.put(group.group(), RecordJson.of(behind(group)));
       }
     }
     return new JsonObject(worst);
@@ -71,7 +73,7 @@ final class TopicUse {
   }
 
   /** Only what is in this topic counts, not the group's other ones. */
-  private JsonObject behind(GroupLag group) {
+  private Behind behind(GroupLag group) {
     long records = 0;
     long behindMs = 0;
     for (var each : group.partitions().entrySet()) {
@@ -80,6 +82,9 @@ final class TopicUse {
         behindMs = Math.max(behindMs, each.getValue().behindMs());
       }
     }
-    return new JsonObject().put("records", records).put("seconds", behindMs / 1_000.0);
+    return new Behind(
+        GroupFigures.records(group, records), GroupFigures.age(group, behindMs / 1_000.0));
   }
+
+  private record Behind(Optional<Long> records, Optional<Double> seconds) {}
 }

@@ -10,6 +10,7 @@ import io.gofka.coordinator.group.message.ListOffsetsInUse.Offset;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.coordinator.group.share.DescribeShareOffsets;
 import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.dashboard.report.RecordTime;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -180,7 +181,7 @@ class OwnLagsShellTest {
   }
 
   private void leadersKnow(Map<String, Object> records) {
-    cluster.answers.put(RecordTimes.CALL, new JsonObject(records));
+    cluster.answers.put(RecordTime.CALL, new JsonObject(records));
   }
 
   private static JsonObject record(long offset, long afterStartMs) {

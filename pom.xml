@@ -563,7 +563,7 @@
           compile-codegen       compiles the generator
           generate-grpc         runs protoc
           generate-protocol     runs the generator
-          default-compile       compiles the rest
+          default-compile       compiles the rest; with -Dtest, see the profile named-test
       -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -1073,78 +1073,24 @@
                   <shadedPattern>io.gofka.testing.shaded.io.gofka.protocol.</shadedPattern>
                 </relocation>
                 <!-- JarsIT fails if the package of a library is missing here. -->
-                <relocation>
-                  <pattern>com.fasterxml.jackson.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.com.fasterxml.jackson.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.ethlo.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.com.ethlo.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.google.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.com.google.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.networknt.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.com.networknt.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.squareup.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.com.squareup.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>de.siegmar.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.de.siegmar.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>io.netty.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.io.netty.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>io.smallrye.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.io.smallrye.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>io.vertx.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.io.vertx.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>kotlin.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.kotlin.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>net.jpountz.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.net.jpountz.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>okio.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.okio.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.HdrHistogram.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.HdrHistogram.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.avro.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.apache.avro.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.jctools.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.jctools.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.pcollections.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.pcollections.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.slf4j.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.slf4j.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.yaml.</pattern>
-                  <shadedPattern>io.gofka.testing.shaded.org.yaml.</shadedPattern>
-                </relocation>
+                <relocation><pattern>com.fasterxml.jackson.</pattern><shadedPattern>io.gofka.testing.shaded.com.fasterxml.jackson.</shadedPattern></relocation>
+                <relocation><pattern>com.ethlo.</pattern><shadedPattern>io.gofka.testing.shaded.com.ethlo.</shadedPattern></relocation>
+                <relocation><pattern>com.google.</pattern><shadedPattern>io.gofka.testing.shaded.com.google.</shadedPattern></relocation>
+                <relocation><pattern>com.networknt.</pattern><shadedPattern>io.gofka.testing.shaded.com.networknt.</shadedPattern></relocation>
+                <relocation><pattern>com.squareup.</pattern><shadedPattern>io.gofka.testing.shaded.com.squareup.</shadedPattern></relocation>
+                <relocation><pattern>de.siegmar.</pattern><shadedPattern>io.gofka.testing.shaded.de.siegmar.</shadedPattern></relocation>
+                <relocation><pattern>io.netty.</pattern><shadedPattern>io.gofka.testing.shaded.io.netty.</shadedPattern></relocation>
+                <relocation><pattern>io.smallrye.</pattern><shadedPattern>io.gofka.testing.shaded.io.smallrye.</shadedPattern></relocation>
+                <relocation><pattern>io.vertx.</pattern><shadedPattern>io.gofka.testing.shaded.io.vertx.</shadedPattern></relocation>
+                <relocation><pattern>kotlin.</pattern><shadedPattern>io.gofka.testing.shaded.kotlin.</shadedPattern></relocation>
+                <relocation><pattern>net.jpountz.</pattern><shadedPattern>io.gofka.testing.shaded.net.jpountz.</shadedPattern></relocation>
+                <relocation><pattern>okio.</pattern><shadedPattern>io.gofka.testing.shaded.okio.</shadedPattern></relocation>
+                <relocation><pattern>org.HdrHistogram.</pattern><shadedPattern>io.gofka.testing.shaded.org.HdrHistogram.</shadedPattern></relocation>
+                <relocation><pattern>org.apache.avro.</pattern><shadedPattern>io.gofka.testing.shaded.org.apache.avro.</shadedPattern></relocation>
+                <relocation><pattern>org.jctools.</pattern><shadedPattern>io.gofka.testing.shaded.org.jctools.</shadedPattern></relocation>
+                <relocation><pattern>org.pcollections.</pattern><shadedPattern>io.gofka.testing.shaded.org.pcollections.</shadedPattern></relocation>
+                <relocation><pattern>org.slf4j.</pattern><shadedPattern>io.gofka.testing.shaded.org.slf4j.</shadedPattern></relocation>
+                <relocation><pattern>org.yaml.</pattern><shadedPattern>io.gofka.testing.shaded.org.yaml.</shadedPattern></relocation>
                 <!-- Not the public package; all that is below it. Test: JarsIT. -->
                 <relocation>
                   <pattern>io.gofka.</pattern>

@@ -3,6 +3,7 @@ package io.gofka.backup;
 import static io.gofka.backup.BackupFixture.DAY_MS;
 import static io.gofka.backup.BackupFixture.HOUR_MS;
 import static io.gofka.backup.restore.Selection.EVERYTHING;
+import static io.gofka.mirror.copy.ReformedBatches.seen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -118,6 +119,53 @@ class BackupTest {
     assertTrue(fixture.round().point().warnings().get(0).startsWith("plain-0 was copied again"));
     assertEquals(crcs(plain.batches()), crcs(restoredBatches(PLAIN)));
     assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  @Test
+  void clusterThatFormsItsBatchesAnewIsCopiedOnce() {
+    cluster.reformsBatches = true;
+    for (int i = 0; i < 40; i++) {
+      IntStream.range(0, 5).forEach(batch -> plain.produce(false));
+      cluster.beforeFetch = from -> produceBeyondTheCut(from.partition());
+      assertEquals(List.of(), roundWithNewRecords().point().warnings());
+      cluster.beforeFetch = from -> {};
+      assertEquals(List.of(), fixture.round().point().warnings());
+      assertEquals(0, fixture.round().copiedBytes());
+    }
+    assertEquals(seen(plain.batches()), seen(restoredBatches(PLAIN)));
+  }
+
+  private void produceBeyondTheCut(TopicPartition fetched) {
+    if (fetched.equals(PLAIN) && fixture.random.nextBoolean()) {
+      plain.produce("k", Optional.of("v"));
+    }
+  }
+
+  @Test
+  void clusterThatFormsItsBatchesAnewIsCopiedAgainIfItHasReplacedRecords() {
+    cluster.reformsBatches = true;
+    roundWithNewRecords();
+    plain.truncate();
+    plain.settle();
+    IntStream.range(0, 20).forEach(batch -> plain.produce(false));
+
+    assertEquals(
+        List.of(
+            "plain-0 was copied again from its start. The cluster has lost records that earlier points have."),
+        roundWithNewRecords().point().warnings());
+    assertEquals(seen(plain.batches()), seen(restoredBatches(PLAIN)));
+  }
+
+  @Test
+  void partitionIsCopiedAgainIfItsLastBatchIsNeededAndDamaged() {
+    roundWithNewRecords();
+    fixture.storage.put(packs().get(0), new byte[100]);
+    plain.truncate();
+    plain.settle();
+    IntStream.range(0, 20).forEach(batch -> plain.produce(false));
+
+    assertTrue(roundWithNewRecords().point().warnings().get(0).contains("last pack can't be read"));
+    assertEquals(seen(plain.batches()), seen(restoredBatches(PLAIN)));
   }
 
   @Test

@@ -102,6 +102,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
   int maxFetchBytes = Integer.MAX_VALUE;
   boolean isFaulty;
   boolean isBusy;
+  boolean reformsBatches;
 
   private final Random random;
   private final PriorityQueue<Event> events =
@@ -415,6 +416,7 @@ final class SimulatedCluster implements BackupSource, SourceLogs {
         log(from.partition())
             .fetch(
                 new SourceLeader(nodeId, from.leaderEpoch(), from.topicId()), from.offset(), limit);
+    got = reformsBatches ? got.reformed(from.offset(), random) : got;
     if (got.records().isReadable(RecordBatch.HEADER_BYTES) && fails(30)) {
       got.records().setByte(RecordBatch.RECORDS_COUNT_AT, 0x55);
     }

@@ -31,9 +31,13 @@ public record Piece(int partition, long fromOffset, ByteBuf records) {
     return batches;
   }
 
-  public long endOffset() {
+  public RecordBatch lastBatch() {
     List<RecordBatch> batches = batches();
-    return batches.get(batches.size() - 1).nextOffset();
+    return batches.get(batches.size() - 1);
+  }
+
+  public long endOffset() {
+    return lastBatch().nextOffset();
   }
 
   /**

@@ -1,17 +1,23 @@
 package io.gofka.backup.run;
 
 import io.gofka.backup.format.Piece;
+import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.Storage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.copy.MirrorFetcher;
 import io.gofka.mirror.copy.PendingStep;
 import io.gofka.mirror.copy.SourceSteps;
+import io.gofka.protocol.record.RecordBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Fetches the batches of topics and stores them in packs. A pack has all partitions of its topic,
@@ -47,8 +53,9 @@ final class Copier {
   private long progress;
   private long progressAtMs;
   private boolean isScheduled;
+  private boolean isReading;
 
-  /** Null until a pack can't be stored. */
+  /** Null until a pack can't be stored or read. */
   private Throwable failure;
 
   Copier(BackupSource source, Storage storage, MirrorImage selection, RandomGenerator random) {
@@ -124,7 +131,7 @@ final class Copier {
   }
 
   private void maybeFinish() {
-    if (storingBytes == 0) {
+    if (storingBytes == 0 && !isReading) {
       Promise<Void> finished = running;
       running = null;
       finished.complete(null, failure);
@@ -140,7 +147,7 @@ final class Copier {
         reached += partition.copiedBytes() + (partition.hasEnded() ? 1 : 0);
       }
     }
-    if (reached != progress || storingBytes > 0) {
+    if (reached != progress || storingBytes > 0 || isReading) {
       progress = reached;
       progressAtMs = source.nowMs();
     } else if (source.nowMs() - progressAtMs > MAX_STALL_MS) {
@@ -148,12 +155,42 @@ final class Copier {
     }
     storeFullPacks();
     steps.carryOut(due, selection);
-    if (storingBytes <= MAX_STORING_BYTES) {
+    // A partition that waits for its last batch holds its answer, so no further answer may come.
+    Optional<TopicCopy> waiting = topics.stream().filter(TopicCopy::needsLastBatch).findFirst();
+    if (waiting.isPresent()) {
+      maybeReadLastBatches(waiting.get());
+    } else if (storingBytes <= MAX_STORING_BYTES) {
       steps.maybeFetch(selection, isTick);
     }
     if (isTick) {
       onTick.run();
     }
+  }
+
+  /** The last pack may be on its way to the storage. */
+  private void maybeReadLastBatches(TopicCopy topic) {
+    if (isReading || storingBytes > 0) {
+      return;
+    }
+    List<PartitionCopy> all = topic.partitions();
+    List<Integer> waiting =
+        IntStream.range(0, all.size()).filter(i -> all.get(i).needsLastBatch()).boxed().toList();
+    SavedTopic saved = topic.saved();
+    Map<Integer, RecordBatch> found = new ConcurrentHashMap<>();
+    isReading = true;
+    source
+        .offload(() -> found.putAll(LastBatches.read(storage, saved, waiting)))
+        .map(
+            read -> {
+              waiting.forEach(i -> all.get(i).onLastBatch(Optional.ofNullable(found.get(i))));
+              return read;
+            })
+        .onComplete(
+            read -> {
+              isReading = false;
+              failure = read.failed() ? read.cause() : failure;
+              schedule();
+            });
   }
 
   private void storeFullPacks() {

@@ -2,14 +2,17 @@ package io.gofka.backup.run;
 
 import io.gofka.backup.format.Piece;
 import io.gofka.backup.format.SavedPartition;
+import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.message.FindMirroredEnds.BatchHeader;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.Alignment;
 import io.gofka.mirror.copy.CopyLag;
 import io.gofka.mirror.copy.CopyStep;
+import io.gofka.mirror.copy.CopyStep.Align;
 import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
@@ -83,6 +86,9 @@ final class PartitionCopy {
   /** The fetch that the rules had asked for when the last pass ended; null for none. */
   private CopyStep unsent;
 
+  /** The step that waits for the last batch from its pack; null for none. */
+  private Align waiting;
+
   /** Why the round has given the partition up; empty until then. */
   private String problem = "";
 
@@ -104,6 +110,7 @@ final class PartitionCopy {
     saved = from;
     laterStartOffset = 0;
     unsent = null;
+    waiting = null;
     firstOffset = from.endOffset();
     beganAtMs = clock.timestampMs();
     rules = new MirroredPartition(id.partition(), id.topicId());
@@ -178,7 +185,7 @@ final class PartitionCopy {
 
   /** Carries out local steps, and returns the next step at the source if one is due. */
   Optional<PendingStep> next() {
-    while (!hasEnded()) {
+    while (!hasEnded() && waiting == null) {
       if (hasFixedEnd() && saved.endOffset() == targetOffset) {
         finish();
         continue;
@@ -231,8 +238,14 @@ final class PartitionCopy {
     if (step instanceof CopyStep.FindEnd) {
       rules.onLocalLog(
           saved.startOffset(), saved.startOffset(), saved.endOffset(), saved.lastBatch());
-    } else if (step instanceof CopyStep.Align) {
-      restart("The cluster has lost records that earlier points have.");
+    } else if (step instanceof Align align) {
+      if (align.comparedOffset().isEmpty()) {
+        align(align, Optional.empty());
+      } else if (unpacked.isEmpty()) {
+        waiting = align;
+      } else {
+        align(align, Optional.of(unpacked.get(unpacked.size() - 1).lastBatch()));
+      }
     } else if (step instanceof Append && isEarlierPointUnchecked()) {
       beginAgain();
     } else if (step instanceof Append append) {
@@ -246,6 +259,32 @@ final class PartitionCopy {
       restart("The cluster has lost records that earlier points have.");
     } else {
       problem = ((Stop) step).detail();
+    }
+  }
+
+  /** Whether the copy goes on only after {@link #onLastBatch}. */
+  boolean needsLastBatch() {
+    return waiting != null;
+  }
+
+  /**
+   * @param last empty if its pack can't be read
+   */
+  void onLastBatch(Optional<RecordBatch> last) {
+    Align step = waiting;
+    waiting = null;
+    if (last.isPresent() && last.get().nextOffset() == saved.endOffset()) {
+      align(step, last);
+    } else {
+      restart("Its last pack can't be read, and the cluster has another batch at its end.");
+    }
+  }
+
+  private void align(Align step, Optional<RecordBatch> last) {
+    try {
+      rules.onAligned(Alignment.of(step, last), clock.nowMs());
+    } catch (ApiException unreadable) {
+      rules.onFailed(step, unreadable.getMessage(), clock.nowMs());
     }
   }
 

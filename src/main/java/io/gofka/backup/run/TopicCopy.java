@@ -97,6 +97,10 @@ final class TopicCopy {
     return partitions.stream().allMatch(PartitionCopy::hasEnded);
   }
 
+  boolean needsLastBatch() {
+    return partitions.stream().anyMatch(PartitionCopy::needsLastBatch);
+  }
+
   long unpackedBytes() {
     return partitions.stream().mapToLong(PartitionCopy::unpackedBytes).sum();
   }
@@ -117,7 +121,7 @@ final class TopicCopy {
     return new Pack(name, pieces, sizeBytes);
   }
 
-  /** Valid only while no piece is unpacked, and all packs are stored. */
+  /** Its offsets are valid only while no piece is unpacked, and all packs are stored. */
   SavedTopic saved() {
     String problem =
         partitions.stream()

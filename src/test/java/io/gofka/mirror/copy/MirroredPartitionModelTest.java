@@ -1,5 +1,6 @@
 package io.gofka.mirror.copy;
 
+import static io.gofka.mirror.copy.ReformedBatches.seen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,11 +17,10 @@ import io.gofka.mirror.copy.CopyStep.FindRange;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.ReportUnsure;
 import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.mirror.copy.ReformedBatches.Seen;
 import io.gofka.mirror.copy.SimulatedSource.Answer;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Seeds;
-import io.netty.buffer.Unpooled;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,21 +66,6 @@ class MirroredPartitionModelTest {
       assertTrue(outcomes.get(StopReason.NONE) > SEEDS.count() / 3, outcomes.toString());
       assertTrue(unverifiable < SEEDS.count() / 10, unverifiable + " runs can't be judged");
     }
-  }
-
-  /** A record or marker, as Kafka's classes read it. The producer is that of its transaction. */
-  private record Seen(long offset, long producerId, SimpleRecord content) {}
-
-  private static List<Seen> seen(List<RecordBatch> batches) {
-    List<Seen> all = new ArrayList<>();
-    for (RecordBatch batch : batches) {
-      ByteBuffer bytes = batch.bytes().nioBuffer(batch.start(), batch.sizeInBytes());
-      var read = MemoryRecords.readableRecords(bytes).firstBatch();
-      read.ensureValid();
-      long producerId = read.isTransactional() ? read.producerId() : -1;
-      read.forEach(it -> all.add(new Seen(it.offset(), producerId, new SimpleRecord(it))));
-    }
-    return all;
   }
 
   private static final class Run {
@@ -190,7 +173,7 @@ class MirroredPartitionModelTest {
     }
 
     private static boolean hasRecord(List<RecordBatch> batches, long offset) {
-      return seen(batches).stream().anyMatch(it -> it.offset == offset);
+      return seen(batches).stream().anyMatch(it -> it.offset() == offset);
     }
 
     private Optional<Runnable> succeed(CopyStep step) {
@@ -230,7 +213,7 @@ class MirroredPartitionModelTest {
     private Optional<Runnable> fetch(Fetch fetch) {
       int maxBytes = isFaulty ? random.nextInt(400) : Integer.MAX_VALUE;
       Answer stored = source.fetch(fetch.leader(), fetch.offset(), maxBytes);
-      Answer got = reforms ? reformed(stored, fetch.offset()) : stored;
+      Answer got = reforms ? stored.reformed(fetch.offset(), random) : stored;
       if (got.records().isReadable(RecordBatch.HEADER_BYTES) && fails()) {
         got.records().setByte(RecordBatch.RECORDS_COUNT_AT, 0x55);
       }
@@ -243,15 +226,6 @@ class MirroredPartitionModelTest {
         case OFFSET_OUT_OF_RANGE -> Optional.of(partition::onOutOfRange);
         default -> Optional.empty();
       };
-    }
-
-    private Answer reformed(Answer stored, long offset) {
-      ByteBuffer records = ReformedBatches.of(stored.records().nioBuffer(), offset, random);
-      return new Answer(
-          stored.error(),
-          stored.logStartOffset(),
-          stored.highWatermark(),
-          Unpooled.copiedBuffer(records));
     }
 
     private boolean isOfTheSource(RecordBatch batch) {
@@ -311,7 +285,7 @@ class MirroredPartitionModelTest {
       assertEquals(List.of(), log.stream().filter(source::hasLost).toList());
       if (reforms) {
         List<Seen> omitted = new ArrayList<>(seen(source.batches()));
-        omitted.removeIf(it -> it.offset < source.logStartOffset());
+        omitted.removeIf(it -> it.offset() < source.logStartOffset());
         omitted.removeAll(seen(log));
         assertEquals(List.of(), omitted);
       } else {

@@ -10,6 +10,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
  * Puts the records of a fetch's answer into other batches, with Kafka's classes. Boundaries and
@@ -26,6 +27,21 @@ public final class ReformedBatches {
   }
 
   private ReformedBatches() {}
+
+  /** A record or marker, as Kafka's classes read it. The producer is that of its transaction. */
+  public record Seen(long offset, long producerId, SimpleRecord content) {}
+
+  public static List<Seen> seen(List<io.gofka.protocol.record.RecordBatch> batches) {
+    List<Seen> all = new ArrayList<>();
+    for (var batch : batches) {
+      ByteBuffer bytes = batch.bytes().nioBuffer(batch.start(), batch.sizeInBytes());
+      var read = MemoryRecords.readableRecords(bytes).firstBatch();
+      read.ensureValid();
+      long producerId = read.isTransactional() ? read.producerId() : -1;
+      read.forEach(it -> all.add(new Seen(it.offset(), producerId, new SimpleRecord(it))));
+    }
+    return all;
+  }
 
   public static ByteBuffer of(ByteBuffer answer, long fetchOffset, Random random) {
     boolean beginsEarlier = random.nextBoolean();

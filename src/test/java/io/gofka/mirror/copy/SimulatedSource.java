@@ -41,6 +41,12 @@ public final class SimulatedSource {
     static Answer of(ErrorCode error) {
       return new Answer(error, -1, -1, Unpooled.EMPTY_BUFFER);
     }
+
+    /** As a source would send it that forms its batches anew. */
+    public Answer reformed(long fetchOffset, Random random) {
+      var batches = ReformedBatches.of(records.nioBuffer(), fetchOffset, random);
+      return new Answer(error, logStartOffset, highWatermark, Unpooled.copiedBuffer(batches));
+    }
   }
 
   private final Random random;

@@ -3,22 +3,29 @@ package io.gofka.system.mirror;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.system.mirror.Side.Seen;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.GofkaProcess;
+import io.vertx.core.json.JsonObject;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Apache Kafka behind a {@link ReformingProxy}: the same records, in new batches for each fetch.
  */
 class ReformingSourceIT {
   private static final List<String> TOPICS = List.of("orders", "payments", "replaced", "table");
+
+  @TempDir Path folder;
 
   private ReformingProxy proxy;
   private MirrorFixture both;
@@ -52,6 +59,7 @@ class ReformingSourceIT {
     write();
     long firstBatchBytes = Files.size(Side.firstSegment(kafka, "replaced-0"));
     both.create("old");
+    assertEquals(List.of(), warningsOfARound());
     TOPICS.forEach(both::awaitSame);
 
     proxy.disconnect();
@@ -66,6 +74,8 @@ class ReformingSourceIT {
         table: 40 keys have the same values.
         """,
         both.mirror("verify", "old"));
+    assertEquals(List.of(), warningsOfARound());
+    assertEquals(0, backup("run", source).getLong("copiedBytes"));
 
     List<Seen> before = both.target.read("replaced", "read_uncommitted");
     Broker gofka = both.target.nodes().get(0);
@@ -83,6 +93,32 @@ class ReformingSourceIT {
     both.awaitStatus("old", "replaced +1 +stopped: diverged");
     List.of("orders", "payments", "table").forEach(both::awaitSame);
     assertEquals(before, both.target.read("replaced", "read_uncommitted"));
+
+    assertEquals(
+        List.of(
+            "replaced-0 was copied again from its start. The cluster has lost records that earlier points have."),
+        warningsOfARound());
+    for (String topic : TOPICS) {
+      var unused =
+          backup("restore", both.target, "--yes", "--topic=" + topic, "--as=restored-" + topic);
+      assertEquals(
+          source.read(topic, "read_committed"),
+          both.target.read("restored-" + topic, "read_committed"));
+    }
+  }
+
+  private List<?> warningsOfARound() {
+    return backup("run", source).getJsonArray("warnings").getList();
+  }
+
+  private JsonObject backup(String verb, Side cluster, String... options) {
+    var calls = new CommandLineCalls();
+    var start =
+        Stream.of(
+            "backup", verb, folder.toString(), "--json", "--bootstrap=" + cluster.bootstrap());
+    int exitCode = calls.run(Stream.concat(start, Stream.of(options)).toList());
+    assertEquals(0, exitCode, () -> calls.out + "" + calls.err);
+    return new JsonObject(calls.out.toString());
   }
 
   /** Forty records in each partition. Half of the payments are aborted. */

@@ -4,9 +4,9 @@
  * {@link io.gofka.mirror.SourceClients} makes these clients, with the logins of {@code login}.
  *
  * <p>In {@code copy}, each partition's leader fetches the source's batches and appends them. {@code
- * plan} compares the topics, settings and group offsets of both clusters. {@code verify} compares
- * their records. {@code status} has what users are told about all this, and {@code api} has the
- * request handlers.
+ * plan} compares the topics, settings, group offsets and start offsets of both clusters. {@code
+ * verify} compares their records. {@code status} has what users are told about all this, and {@code
+ * api} has the request handlers.
  *
  * <p>Every broker has a {@link io.gofka.mirror.MirrorsVerticle}. With the first mirror it starts
  * {@code RunningMirrors}, which keeps {@link io.gofka.mirror.MirrorLinks} to both clusters, a

@@ -16,16 +16,15 @@ import java.util.List;
 /** {@code gofka backup} of the jar, with a folder as its location. */
 record BackupCommand(Path folder) {
   /**
-   * What a command says about a point.
+   * What a command says about a complete point.
    *
    * @param time as {@code --at} takes it
    * @param notes of a restore's plan
    */
   record Point(String time, String guarantee, String guaranteeCause, List<String> notes) {
-    /** The command must have succeeded, so a round's point is complete. */
-    static Point of(ForkedProcess.Result result) {
-      assertEquals(0, result.exitCode(), result::all);
-      var json = new JsonObject(result.out());
+    static Point of(String printed) {
+      var json = new JsonObject(printed);
+      assertEquals(true, json.getBoolean("complete"), printed);
       return new Point(
           json.getString("time"),
           json.getString("guarantee"),
@@ -36,10 +35,10 @@ record BackupCommand(Path folder) {
 
   @CanIgnoreReturnValue
   Point run(Side source, String... options) {
-    return await(startRound(source, options));
+    return await(startRun(source, options));
   }
 
-  ForkedProcess startRound(Side source, String... options) {
+  ForkedProcess startRun(Side source, String... options) {
     return start("run", List.of("--bootstrap=" + source.bootstrap()), options);
   }
 
@@ -73,7 +72,9 @@ record BackupCommand(Path folder) {
 
   private static Point await(ForkedProcess process) {
     try (process) {
-      return Point.of(process.await(LONG_LIMIT));
+      ForkedProcess.Result result = process.await(LONG_LIMIT);
+      assertEquals(0, result.exitCode(), result::all);
+      return Point.of(result.out());
     }
   }
 }

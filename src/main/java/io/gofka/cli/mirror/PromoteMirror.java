@@ -14,7 +14,6 @@ import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.MetricsTopics;
-import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.platform.config.NamePattern;
 import io.gofka.protocol.PromotionStep;
@@ -42,7 +41,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,10 +62,6 @@ final class PromoteMirror implements Callable<Integer> {
 
   /** Kafka Streams and static members stay in their groups when they stop, by default for 45 s. */
   private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(90);
-
-  /** The problems of the mirror that are shown, although they hold up no promotion. */
-  private static final Set<String> NOTED =
-      Set.of(MirrorPlan.Kind.TOPICS_LEFT_OUT.name(), MirrorPlan.Kind.GROUP_SETTINGS_OMITTED.name());
 
   /** Of each kind of risk, the text has so many. */
   private static final int MAX_RISKS_SHOWN = 10;
@@ -175,10 +169,10 @@ final class PromoteMirror implements Callable<Integer> {
     long askedAtMs = Clock.SYSTEM.timestampMs();
     DescribedMirror mirror = mirror();
     List<String> notes = new ArrayList<>();
-    Stream.ofNullable(mirror.lastRound())
-        .flatMap(round -> round.problems().stream())
-        .filter(it -> NOTED.contains(it.kind()))
-        .forEach(it -> notes.add(it.message()));
+    if (mirror.lastRound() != null) {
+      notes.addAll(
+          PromotionWarnings.ofProblems(Set.copyOf(promoted), mirror.lastRound().problems(), force));
+    }
     List<String> metrics =
         mirror.topics().stream()
             .filter(it -> !force && !hasEnded(it))

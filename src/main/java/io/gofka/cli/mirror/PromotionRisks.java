@@ -39,7 +39,9 @@ record PromotionRisks(
     SPLIT_APPLICATION,
     NO_START_OFFSET,
     GROUP,
-    SHARE_GROUP
+    SHARE_GROUP,
+    /** Only the source knows whether it has share groups that weren't copied. */
+    UNCOPIED_SHARE_GROUPS
   }
 
   /**
@@ -106,6 +108,10 @@ record PromotionRisks(
       }
     }
     risks.addAll(ofShareGroups(true));
+    String uncopied =
+        "A share group without start offsets here begins at the end of a topic, unless its"
+            + " share.auto.offset.reset is earliest.";
+    risks.add(new Risk(Kind.UNCOPIED_SHARE_GROUPS, "", List.copyOf(promoted()), uncopied));
     return risks;
   }
 
@@ -128,7 +134,10 @@ record PromotionRisks(
         .toList();
   }
 
-  /** Without force, a group that has finished all records repeats nothing. */
+  /**
+   * Without force, a group that has finished all records repeats nothing. A group without any start
+   * offset in the promoted topics may read each of them.
+   */
   private List<Risk> ofShareGroups(boolean isForced) {
     List<Risk> skips = new ArrayList<>();
     List<Risk> repeats = new ArrayList<>();
@@ -140,7 +149,7 @@ record PromotionRisks(
       ends.forEach(
           (partition, end) -> {
             if (!starts.containsKey(partition)) {
-              if (end != 0 && read.contains(partition.topic())) {
+              if (end != 0 && (read.isEmpty() || read.contains(partition.topic()))) {
                 unstarted.add(partition);
               }
             } else if (end < 0 || starts.get(partition) < end) {
@@ -151,7 +160,7 @@ record PromotionRisks(
         String format =
             "Share group %s has no start offset in "
                 + Counts.of(unstarted.size(), "partition")
-                + " of %s. It skips the records there, unless its share.auto.offset.reset is earliest.";
+                + " of %s. If it reads there, it skips the records, unless its share.auto.offset.reset is earliest.";
         skips.add(Risk.of(Kind.NO_START_OFFSET, group.getKey(), topicsOf(unstarted), format));
       }
       if (!unfinished.isEmpty()) {

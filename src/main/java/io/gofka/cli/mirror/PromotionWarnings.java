@@ -2,16 +2,43 @@ package io.gofka.cli.mirror;
 
 import io.gofka.common.Counts;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import io.gofka.protocol.message.DescribeMirrorsResponse.MirrorProblem;
 import io.gofka.tools.admin.Acl;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** What will go wrong after a promotion, although all records are copied. */
+/** What will go wrong after a promotion, apart from records that are not copied yet. */
 final class PromotionWarnings {
   private static final int MAX_NAMED = 5;
 
+  /** The problems of the mirror that are shown, although they hold up no promotion. */
+  private static final Set<String> NOTED =
+      Set.of(Kind.TOPICS_LEFT_OUT.name(), Kind.GROUP_SETTINGS_OMITTED.name());
+
+  /**
+   * These problems can leave a group without its offsets. A planned promotion checks the offsets.
+   */
+  private static final Set<String> NOTED_WITH_FORCE =
+      Set.of(Kind.GROUPS_UNREADABLE.name(), Kind.OFFSET_REFUSED.name(), Kind.STEP_FAILED.name());
+
   private PromotionWarnings() {}
+
+  /**
+   * @param problems of the mirror's last round
+   */
+  static List<String> ofProblems(
+      Set<String> promoted, List<MirrorProblem> problems, boolean isForced) {
+    return problems.stream()
+        .filter(
+            it -> NOTED.contains(it.kind()) || (isForced && NOTED_WITH_FORCE.contains(it.kind())))
+        .filter(it -> it.topic().isEmpty() || promoted.contains(it.topic()))
+        .map(MirrorProblem::message)
+        .distinct()
+        .toList();
+  }
 
   /**
    * @param staying the topics that are still copied afterwards

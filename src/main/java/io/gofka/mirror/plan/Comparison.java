@@ -1,9 +1,10 @@
 package io.gofka.mirror.plan;
 
-import io.gofka.client.GroupDetails.Type;
 import io.gofka.client.admin.GroupWithOffsets;
+import io.gofka.common.GroupType;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -336,13 +337,13 @@ final class Comparison {
   // ---- Groups
 
   private void copyGroups(SourceView source) {
-    OptionalInt committing = copyOffsets(Type.CONSUMER, source.groups(), local.groups());
+    OptionalInt committing = copyOffsets(GroupType.CONSUMER, source.groups(), local.groups());
     ShareGroupsView shares = source.shareGroups();
     // If the other groups can't be listed, the same cause usually fails this list too.
     OptionalInt sharing =
         committing.isEmpty() || shares.equals(ShareGroupsView.NONE)
             ? OptionalInt.empty()
-            : copyOffsets(Type.SHARE, shares.groups(), local.shareGroups());
+            : copyOffsets(GroupType.SHARE, shares.groups(), local.shareGroups());
     copiedGroups = committing.stream().map(count -> count + sharing.orElse(0)).findAny();
     new TreeMap<>(shares.groups().value().orElse(Map.of()))
         .forEach((name, group) -> copySettings(name, group, shares.settings().get(name)));
@@ -353,8 +354,10 @@ final class Comparison {
    * Returns how many groups have an offset of the source afterwards; empty if a list has failed.
    */
   private OptionalInt copyOffsets(
-      Type type, Listing<Map<String, GroupView>> atSource, Listing<Map<String, GroupView>> own) {
-    String groups = type == Type.SHARE ? "share groups" : "groups";
+      GroupType type,
+      Listing<Map<String, GroupView>> atSource,
+      Listing<Map<String, GroupView>> own) {
+    String groups = type == GroupType.SHARE ? "share groups" : "groups";
     var there = read(atSource, Kind.GROUPS_UNREADABLE, "", "The source's " + groups);
     var here = read(own, Kind.GROUPS_UNREADABLE, "", "This cluster's " + groups);
     if (there.isEmpty() || here.isEmpty()) {
@@ -377,12 +380,16 @@ final class Comparison {
         String sentences =
             "Group %s can't be read at the source: %s. Give the mirror's user Describe on it, or leave it out with --groups.";
         report(Kind.GROUPS_UNREADABLE, "", sentences, name, entry.getValue().failure());
-      } else if (type == Type.SHARE && local.groups().value().orElse(Map.of()).containsKey(name)) {
+      } else if (type == GroupType.SHARE
+          && !image.featureLevels().containsKey(Features.SHARE_VERSION)) {
+        String sentences =
+            "Group %s is a share group, and share groups are switched off here. Run `kafka-features.sh upgrade --feature share.version=1`, or leave the group out with --groups.";
+        refuseGroup(name, entry.getValue(), sentences);
+      } else if (type == GroupType.SHARE
+          && local.groups().value().orElse(Map.of()).containsKey(name)) {
         String sentences =
             "Group %s is a share group at the source, but not here. Delete it here, or leave it out with --groups.";
-        topicsOf(entry.getValue()).stream()
-            .filter(confirmed::containsKey)
-            .forEach(topic -> report(Kind.OFFSET_REFUSED, topic, sentences, name));
+        refuseGroup(name, entry.getValue(), sentences);
       } else if (copyOffsets(
               type, name, entry.getValue(), here.get().getOrDefault(name, GroupView.NONE))
           || entry.getValue().offsets().keySet().stream()
@@ -391,6 +398,12 @@ final class Comparison {
       }
     }
     return OptionalInt.of(copied);
+  }
+
+  private void refuseGroup(String name, GroupView there, String sentences) {
+    topicsOf(there).stream()
+        .filter(confirmed::containsKey)
+        .forEach(topic -> report(Kind.OFFSET_REFUSED, topic, sentences, name));
   }
 
   private static SortedSet<String> topicsOf(GroupView group) {
@@ -453,11 +466,14 @@ final class Comparison {
   }
 
   /** Returns whether the group has an offset of the source afterwards. */
-  private boolean copyOffsets(Type type, String group, GroupView there, GroupView here) {
+  private boolean copyOffsets(GroupType type, String group, GroupView there, GroupView here) {
     int maxMetadata = local.config().get(BrokerGroupKeys.OFFSET_METADATA_MAX_BYTES);
     Map<TopicIdPartition, Offset> commits = new LinkedHashMap<>();
     Set<String> ahead = new TreeSet<>();
     boolean hasEqual = false;
+    // A group without members at the source may have moved, and read on here. A share group's start
+    // offset doesn't show that: a member that only joins sets it to the end, by default.
+    boolean mayHaveReadOn = type != GroupType.SHARE && there.members() == 0;
     for (var entry : new TreeMap<>(there.offsets()).entrySet()) {
       TopicPartition named = entry.getKey();
       TopicImage topic = confirmed.get(named.topic());
@@ -474,15 +490,14 @@ final class Comparison {
         String sentence =
             "A transaction at the source is about to change the offset of group %s in %s.";
         report(Kind.GROUPS_UNREADABLE, named.topic(), sentence, group, named);
-      } else if (current != null && current.offset() > wanted.offset() && there.members() == 0) {
-        // A group without members at the source may have moved, and read on here.
+      } else if (current != null && current.offset() > wanted.offset() && mayHaveReadOn) {
         if (current.offset() > offset && ahead.add(named.topic())) {
           String sentences =
               "Group %s keeps its offset %,d in %s, which is %,d at the source. To get the source's offsets, delete the group here.";
           report(
               Kind.OFFSET_AHEAD, named.topic(), sentences, group, current.offset(), named, offset);
         }
-      } else if (wanted.equals(current) && (!renewsOffsets || type == Type.SHARE)) {
+      } else if (wanted.equals(current) && (!renewsOffsets || type == GroupType.SHARE)) {
         hasEqual = true;
       } else if (wanted.metadata().length() <= maxMetadata) {
         commits.put(partition, wanted);
@@ -499,7 +514,7 @@ final class Comparison {
             maxMetadata);
       }
     }
-    if (type == Type.SHARE) {
+    if (type == GroupType.SHARE) {
       setStartOffsets(group, commits);
     } else if (!commits.isEmpty()) {
       steps.add(new Step.CommitOffsets(group, commits, here.offsets()));

@@ -26,8 +26,28 @@ class PromotionRisksTest {
     return found.stream().map(it -> it.kind() + " " + it.group() + " " + it.topics()).toList();
   }
 
+  /** The risks that name a group. */
   private List<String> forced() {
-    return brief(risks.ofForced(Set.of(), Set.of(), Optional.empty()));
+    List<Risk> all = risks.ofForced(Set.of(), Set.of(), Optional.empty());
+    return brief(all.stream().filter(it -> !it.group().isEmpty()).toList());
+  }
+
+  @Test
+  void forceWarnsOfShareGroupsThatThisClusterDoesNotKnow() {
+    assertEquals(
+        List.of("UNCOPIED_SHARE_GROUPS  [orders]"),
+        brief(risks.ofForced(Set.of(), Set.of(), Optional.empty())));
+    assertEquals(List.of(), risks.ofPlanned());
+  }
+
+  @Test
+  void forceNamesAShareGroupWithoutAnyStartOffsetInThePromotedTopics() {
+    ends.put(new TopicPartition("empty", 0), 0L);
+    shareGroups.put("elsewhere", Map.of(new TopicPartition("clicks", 0), 1L));
+    shareGroups.put("new", Map.of());
+    assertEquals(
+        List.of("NO_START_OFFSET elsewhere [orders]", "NO_START_OFFSET new [orders]"), forced());
+    assertEquals(List.of(), risks.ofPlanned());
   }
 
   @Test

@@ -80,6 +80,21 @@ class MirrorPlanTest {
   }
 
   @Test
+  void startOffsetThatIsAheadOfTheSourceIsLoweredUnlessTheShareGroupHasMembersHere() {
+    both.mirrored("jobs", 1);
+    both.copied("jobs", 0, 600);
+    both.sourceShareGroups.put("workers", group(0, "jobs", 100, ""));
+    both.localShareGroups.put("workers", group(0, "jobs", 600, ""));
+    assertEquals(
+        List.of(new Step.SetStartOffsets("workers", "jobs", both.id("jobs"), Map.of(0, 100L))),
+        steps());
+    assertEquals(List.of(), problems());
+
+    both.localShareGroups.put("workers", group(1, "jobs", 600, ""));
+    assertEquals(List.of(), steps());
+  }
+
+  @Test
   void shareGroupGetsItsSettingsUntilItHasMoved() {
     both.mirrored("jobs", 1);
     both.sourceShareGroups.put("workers", group(0, "jobs", 0, ""));

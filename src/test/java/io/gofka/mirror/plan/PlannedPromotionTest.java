@@ -85,6 +85,20 @@ class PlannedPromotionTest {
   }
 
   @Test
+  void shareGroupIsRefusedWhileShareGroupsAreSwitchedOffHere() {
+    both.setShareVersion(0);
+    both.sourceShareGroups.put("workers", TwoClusters.group(0, "orders", 500, ""));
+    assertEquals(
+        new Refused(
+            List.of(
+                "Group workers is a share group, and share groups are switched off here. Run `kafka-features.sh upgrade --feature share.version=1`, or leave the group out with --groups.")),
+        after(PlannedPromotion.QUIET_MS));
+
+    both.sourceShareGroups.put("workers", TwoClusters.group(0, "clicks", 500, ""));
+    assertEquals(ready(), after(0));
+  }
+
+  @Test
   void sourceMustBeQuietForTenSecondsBetweenTwoReadings() {
     assertEquals(waiting(WRITES), after(9_999));
     assertEquals(ready(), after(0));

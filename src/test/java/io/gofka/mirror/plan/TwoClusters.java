@@ -2,6 +2,7 @@ package io.gofka.mirror.plan;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -17,6 +18,7 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionRecord;
@@ -63,7 +65,12 @@ final class TwoClusters {
     this.clusterId = clusterId;
     this.mirroredClusterId = clusterId;
     apply(new BrokerRecord().brokerId(1).nodeId("n1"), new BrokerRecord().brokerId(2).nodeId("n2"));
+    setShareVersion(1);
     select(MirrorImage.DEFAULT_TOPICS, "", ".*", false);
+  }
+
+  void setShareVersion(int level) {
+    apply(new FeatureLevelRecord().feature(Features.SHARE_VERSION).level((short) level));
   }
 
   void select(String names, String exclude, String groups, boolean withAcls) {

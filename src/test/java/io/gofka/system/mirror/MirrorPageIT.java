@@ -32,6 +32,7 @@ class MirrorPageIT {
 
   private static final Map<String, Integer> PARTITIONS =
       Map.of("clicks", 12, "customers", 2, "orders", 6);
+  private static final List<String> GROUPS = List.of("billing", "shipping");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
   private static final Pattern COMMAND = Pattern.compile("(?m)^\\$ (.*)\n((?:(?!\\$ ).*\n)*)");
   private static final Pattern NUMBER = Pattern.compile("\\d+(,\\d{3})*");
@@ -110,9 +111,14 @@ class MirrorPageIT {
       }
     }
     var offsets = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(2));
-    for (String group : List.of("billing", "shipping")) {
+    for (String group : GROUPS) {
       get(source.admin().alterConsumerGroupOffsets(group, offsets).all());
     }
+  }
+
+  private boolean hasCopiedOffsets(String group) throws Exception {
+    var offsets = fixture.target.admin().listConsumerGroupOffsets(group);
+    return !get(offsets.partitionsToOffsetAndMetadata()).isEmpty();
   }
 
   /** The page has promoted the topics and removed the mirror, so this begins with a new one. */
@@ -126,6 +132,9 @@ class MirrorPageIT {
       producer.send(new ProducerRecord<>("orders", "open")).get();
       fixture.create("old");
       PARTITIONS.keySet().forEach(fixture::awaitSame);
+      for (String group : GROUPS) {
+        Await.until("the offsets of " + group, () -> hasCopiedOffsets(group));
+      }
       source.nodes().get(0).kill();
     } finally {
       producer.close(Duration.ZERO);

@@ -160,6 +160,7 @@ class PromoteCommandIT {
         A transaction in orders may be committed in one partition, and aborted or missing in another.
         Group ahead may read records of orders again. If it writes to mirrored topics, its last results may be missing there.
         Share group jobs gets all records of jobs from its start offsets on, also those that it has finished.
+        A share group without start offsets here begins at the end of a topic, unless its share.auto.offset.reset is earliest.
         The source last answered N ago; 0 records were missing then. Later ones are lost as well.
         Promote 5 topics: bookmarks, jobs, orders, prices, shop-counts-changelog.
         Aborted 1 open transaction: producer %s, in orders-1 from offset 0.

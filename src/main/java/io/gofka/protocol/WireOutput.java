@@ -13,6 +13,8 @@ import java.util.UUID;
  * (KIP-482).
  */
 public abstract sealed class WireOutput permits WireSizer, WireWriter {
+  private static final int SHORTENED_MESSAGE_CHARS = 1_000;
+
   private final FieldPath path = new FieldPath();
   private String message = "";
   private short version;
@@ -101,6 +103,11 @@ public abstract sealed class WireOutput permits WireSizer, WireWriter {
 
   public final void string(boolean flexible, boolean nullable, String value, String name) {
     int length = value == null ? nullLength(nullable, name) : ByteBufUtil.utf8Bytes(value);
+    if (length > WireReader.MAX_STRING_BYTES && name.endsWith("errorMessage")) {
+      // A message may quote a name of the greatest length, and its answer must still arrive.
+      string(flexible, nullable, value.substring(0, SHORTENED_MESSAGE_CHARS) + "…", name);
+      return;
+    }
     if (length > WireReader.MAX_STRING_BYTES) {
       throw error(
           name, "a string of " + length + " bytes, the maximum is " + WireReader.MAX_STRING_BYTES);

@@ -122,6 +122,29 @@ class CutTest {
     assertEquals(Level.NONE, level());
   }
 
+  @Test
+  void newTopicThatHasLostRecordsSpoilsTheCut() {
+    inEachHold(
+        () -> {
+          SimulatedSource log = newTopic();
+          log.produce("k", Optional.of("v"));
+          log.deleteBefore(1);
+        });
+    assertEquals(Level.NONE, level());
+  }
+
+  @Test
+  void topicThatIsDeletedRightAfterTheCutLeadsToAnotherCut() {
+    cluster.meanwhile =
+        () -> {
+          if (cluster.coordinators.granted > 0 && !cluster.coordinators.holds(0)) {
+            cluster.topics.remove("lossy");
+          }
+        };
+    assertEquals(Level.EXACTLY_ONCE, level());
+    assertEquals(2 * SimulatedCoordinators.COUNT, cluster.coordinators.granted);
+  }
+
   private SimulatedSource newTopic() {
     String name = "new-" + cluster.topics.size();
     cluster.addPartition(name);

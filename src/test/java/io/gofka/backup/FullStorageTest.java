@@ -204,11 +204,31 @@ class FullStorageTest {
   void lastCompletePointThatIsAnHourOldIsNeverAmongTheOldPoints() {
     dailyRounds(3);
     assertEquals(
-        points().subList(0, 1), Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, cluster));
+        points().subList(0, 1),
+        Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, false, cluster));
     cluster.forbidden.add("plain");
     dailyRounds(2);
     assertEquals(
-        points().subList(0, 2), Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, cluster));
+        points().subList(0, 2),
+        Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, false, cluster));
+  }
+
+  @Test
+  void pointsThatAnUnreadableTopicKeepsIncompleteCanBeDeletedByForce() {
+    cluster.forbidden.add("table");
+    dailyRounds(5);
+    assertEquals(List.of(), Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, false, cluster));
+    assertEquals(
+        points().subList(0, 3),
+        Cleanup.pointsBefore(new Backup(disk), Long.MAX_VALUE, true, cluster));
+  }
+
+  @Test
+  void topicThatIsTooSmallToMakeRoomForAPointKeepsItsPacks() {
+    round();
+    capacityBytes = usedBytes();
+    assertThrows(DiskFullException.class, () -> new Cleanup(disk).forget("plain", IfInUse.FORCE));
+    assertAllPointsRestore();
   }
 
   @Test

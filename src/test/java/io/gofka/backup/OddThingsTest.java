@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.backup.format.Point;
 import io.gofka.backup.format.PointName;
 import io.gofka.backup.restore.Restore;
 import io.gofka.backup.store.Cleanup;
@@ -90,6 +91,17 @@ class OddThingsTest {
   }
 
   @Test
+  void topicThatTheUserMayNotSeeIsNamedInThePlanAndNeverCreated() {
+    var unused = round();
+    SimulatedTarget target = fixture.target();
+    target.forbidden.add("plain");
+    assertEquals(
+        List.of("The user needs Read on topic 'plain'."),
+        fixture.restore(target, EVERYTHING).skipped());
+    assertEquals(Set.of("table", "lossy"), target.topics.keySet());
+  }
+
+  @Test
   void planAfterNarrowRoundsNamesWhatIsMissingAndThePointThatHasIt() {
     String at = "use --at " + Instant.ofEpochMilli(round().timestampMs()) + ".";
     cluster.selection = BackupFixture.selection(SimulatedCluster.ID, "plain", "workers");
@@ -122,6 +134,20 @@ class OddThingsTest {
     cluster.selection = BackupFixture.selection(SimulatedCluster.ID, ".*", "workers");
     var unused = round();
     assertTrue(notes().toString().contains("only the groups that match 'workers'"), "" + notes());
+  }
+
+  @Test
+  void groupWithALineBreakInItsIdIsSavedByDefault() {
+    cluster.group = "billing\n";
+    assertEquals(Set.of(cluster.group), fixture.round().point().groups().keySet());
+  }
+
+  @Test
+  void offsetBeyondTheEndIsLoweredWithAWarning() {
+    cluster.offsets.put(PLAIN, new GroupView.Offset(1_000, ""));
+    Point point = fixture.round().point();
+    assertEquals(1, point.groups().get(SimulatedCluster.GROUP).get(PLAIN).offset());
+    assertTrue(point.warnings().get(0).startsWith("An offset of group billing lies beyond"));
   }
 
   @Test

@@ -67,6 +67,7 @@ final class SimulatedTarget implements RestoreTarget {
   /** Names of topics and groups. */
   final Set<String> refused = new HashSet<>();
 
+  final Set<String> forbidden = new HashSet<>();
   final Set<String> groupsWithMembers = new HashSet<>();
   int brokers = 3;
   boolean isFaulty;
@@ -110,6 +111,11 @@ final class SimulatedTarget implements RestoreTarget {
   public Map<String, UUID> topics() {
     return topics.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().id));
+  }
+
+  @Override
+  public Set<String> forbiddenTopics(List<String> names) {
+    return names.stream().filter(forbidden::contains).collect(Collectors.toSet());
   }
 
   @Override

@@ -15,7 +15,6 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.mirror.plan.MirroredSettings;
 import io.gofka.mirror.plan.SourceView;
-import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
@@ -32,7 +31,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** UpdateRestore, Gofka's own key 20080, version 0: create or finish the topics of a restore. */
@@ -111,13 +112,17 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
         }
       }
     }
-    TopicConfigs.KEYS.validate(overrides).stream()
-        .map(ConfigError::key)
-        .distinct()
-        .forEach(key -> omitted.add(topic.name() + ": " + key + "=" + overrides.remove(key)));
+    TopicConfigs.KEYS.validate(overrides).forEach(error -> overrides.remove(error.key()));
     var taken = MirroredSettings.of(topic.name(), source, image, broker.config().get());
     taken.omitted().forEach(setting -> omitted.add(topic.name() + ": " + setting));
     overrides.putAll(taken.overrides());
+    Set<String> dropped = new TreeSet<>(source.overridden());
+    dropped.removeAll(overrides.keySet());
+    dropped.remove(MirroredSettings.TIMESTAMP_DIFFERENCE); // It has become the two newer limits.
+    dropped.stream()
+        .map(key -> topic.name() + ": " + key + "=" + source.effective().get(key))
+        .filter(setting -> !omitted.contains(setting))
+        .forEach(omitted::add);
     return overrides.entrySet().stream()
         .map(it -> new MirroredConfig().key(it.getKey()).value(it.getValue()))
         .toList();

@@ -64,19 +64,19 @@ public final class ClientTarget implements RestoreTarget {
           ErrorCode.INVALID_CONFIG,
           ErrorCode.POLICY_VIOLATION);
 
-  /**
-   * GROUP_ID_NOT_FOUND means a group of another type, and UNSUPPORTED_VERSION a type that is off.
-   */
-  private static final Set<ErrorCode> GROUP_REFUSALS =
-      EnumSet.of(
-          ErrorCode.INVALID_GROUP_ID,
-          ErrorCode.GROUP_ID_NOT_FOUND,
+  /** The causes for users; {@code %s} stands for the cluster's own words. */
+  private static final Map<ErrorCode, String> GROUP_REFUSALS =
+      Map.of(
+          ErrorCode.GROUP_ID_NOT_FOUND, "the cluster has a group of another type with this id",
           ErrorCode.UNSUPPORTED_VERSION,
-          ErrorCode.GROUP_AUTHORIZATION_FAILED,
+              "share groups are switched off; see the feature share.version",
+          ErrorCode.GROUP_AUTHORIZATION_FAILED, "the user needs Read on it",
           ErrorCode.OFFSET_METADATA_TOO_LARGE,
-          ErrorCode.INVALID_COMMIT_OFFSET_SIZE,
-          ErrorCode.INVALID_REQUEST,
-          ErrorCode.POLICY_VIOLATION);
+              "an offset has more metadata than offset.metadata.max.bytes allows",
+          ErrorCode.INVALID_GROUP_ID, "%s",
+          ErrorCode.INVALID_COMMIT_OFFSET_SIZE, "%s",
+          ErrorCode.INVALID_REQUEST, "%s",
+          ErrorCode.POLICY_VIOLATION, "%s");
 
   private final Tools tools;
   private Map<String, TopicLayout> layouts = Map.of();
@@ -104,6 +104,14 @@ public final class ClientTarget implements RestoreTarget {
   public Map<String, UUID> topics() {
     return await(tools.topics().listing()).topics().values().stream()
         .collect(Collectors.toMap(TopicLayout::name, TopicLayout::id));
+  }
+
+  @Override
+  public Set<String> forbiddenTopics(List<String> names) {
+    return await(tools.topics().listing(names)).errors().entrySet().stream()
+        .filter(topic -> topic.getValue() == ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -169,6 +177,9 @@ public final class ClientTarget implements RestoreTarget {
 
   @Override
   public boolean hasMembers(String group) {
+    if (group.isEmpty()) {
+      return false; // No member can join this group, but old clients commit offsets in it.
+    }
     try {
       aboutGroup(tools.groups().requireNoMembers(group));
       return false;
@@ -185,9 +196,15 @@ public final class ClientTarget implements RestoreTarget {
     try {
       await(answer);
     } catch (GofkaException.Refused | GofkaException.AccessDenied refused) {
-      throw GROUP_REFUSALS.stream().anyMatch(error -> hasCode(refused, error))
-          ? new Refusal(Failures.reason(refused))
-          : refused;
+      if (isUnsupported(refused)) {
+        throw new Refusal(GROUP_REFUSALS.get(ErrorCode.UNSUPPORTED_VERSION));
+      }
+      for (var known : GROUP_REFUSALS.entrySet()) {
+        if (hasCode(refused, known.getKey())) {
+          throw new Refusal(known.getValue().formatted(Failures.reason(refused)));
+        }
+      }
+      throw refused;
     }
   }
 
@@ -213,9 +230,7 @@ public final class ClientTarget implements RestoreTarget {
     try {
       return request.get();
     } catch (GofkaException failure) {
-      if ((failure.getCause() instanceof ClientException cause
-              && cause.kind() == ClientException.Kind.UNSUPPORTED)
-          || failure.getMessage().contains("unknown action")) {
+      if (isUnsupported(failure) || failure.getMessage().contains("unknown action")) {
         throw new BackupException(
             BackupException.Kind.REFUSED,
             "A restore needs a cluster of Gofka in which all nodes run a later release than 0.3.0. `gofka cluster` shows the nodes.");
@@ -352,6 +367,11 @@ public final class ClientTarget implements RestoreTarget {
         tools
             .mirrors()
             .alter(new AlterMirrorRequest().name(restore).action(MirrorAction.REMOVE.code())));
+  }
+
+  private static boolean isUnsupported(GofkaException failure) {
+    return failure.getCause() instanceof ClientException cause
+        && cause.kind() == ClientException.Kind.UNSUPPORTED;
   }
 
   private static boolean hasCode(GofkaException failure, ErrorCode error) {

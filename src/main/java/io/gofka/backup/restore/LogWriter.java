@@ -7,6 +7,7 @@ import io.gofka.backup.format.Piece;
 import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.ChainReader;
+import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
@@ -180,6 +181,15 @@ final class LogWriter {
             .sum());
   }
 
+  /** A broker closes the connection of a request that is too large. */
+  private static String sizeHint(Log log, RestoreWrite write) {
+    int bytes = write.batches().readableBytes();
+    return log.state.errorCode() == ErrorCode.BROKER_NOT_AVAILABLE.code() && bytes > WINDOW_BYTES
+        ? " The write has %s bytes; the broker's socket.request.max.bytes may be too low for it."
+            .formatted(Counts.text(bytes))
+        : "";
+  }
+
   /** Repeats until the state of each log is known, and no log needs a write. */
   private void send(Collection<Log> some, Function<Log, Optional<RestoreWrite>> next) {
     var patience = new Patience(target);
@@ -212,7 +222,9 @@ final class LogWriter {
               log.isKnown()
                   ? "waits for its in-sync replicas"
                   : "answers " + ErrorCode.of(log.state.errorCode());
-          obstacle = Optional.of(log.id.topicPartition() + " " + why + ".");
+          obstacle =
+              Optional.of(
+                  log.id.topicPartition() + " " + why + "." + sizeHint(log, writes.get(log.id)));
         }
       }
       if (hasAdvanced) {

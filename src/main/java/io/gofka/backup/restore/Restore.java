@@ -237,7 +237,7 @@ public final class Restore {
       } catch (Refusal refusal) {
         skipped.add(
             refusal.about("Group", group.getKey())
-                + " Set its offsets before its members start, as with --group.");
+                + " Remove the cause, and restore the group with --group before its members start.");
       }
     }
     return count;

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -68,10 +69,15 @@ public final class RestorePlanner {
     Map<String, UUID> present = target.topics();
     long ageMs = Math.max(0, target.timestampMs() - point.beganMs());
     List<RestorePlan.Topic> topics =
-        completeTopics(point).stream().map(saved -> topic(saved, ageMs)).toList();
+        permitted(
+            completeTopics(point).stream().map(saved -> topic(saved, ageMs)).toList(), created);
     if (topics.isEmpty() && !selection.isOnlyOffsets()) {
       throw new BackupException(
-          Kind.BACKUP_NOT_FOUND, "The point " + name + " has no topic to restore.");
+          Kind.BACKUP_NOT_FOUND,
+          "The point "
+              + name
+              + " has no topic to restore."
+              + skipped.stream().limit(3).map(it -> " " + it).collect(Collectors.joining()));
     }
     requireFree(topics.stream().filter(it -> !created.containsKey(it.name())).toList(), present);
     Set<String> withOffsets =
@@ -104,6 +110,23 @@ public final class RestorePlanner {
         shareGroups,
         skipped,
         notes);
+  }
+
+  private List<RestorePlan.Topic> permitted(
+      List<RestorePlan.Topic> topics, Map<String, Created> created) {
+    if (topics.isEmpty()) {
+      return topics;
+    }
+    Set<String> forbidden =
+        target.forbiddenTopics(topics.stream().map(RestorePlan.Topic::name).toList());
+    for (String name : new TreeSet<>(forbidden)) {
+      String cause = "The user needs Read on topic '" + name + "'.";
+      if (created.containsKey(name)) {
+        throw new BackupException(Kind.REFUSED, cause + " Its restore has begun.");
+      }
+      skipped.add(cause);
+    }
+    return topics.stream().filter(topic -> !forbidden.contains(topic.name())).toList();
   }
 
   /** Only a restore of everything can have a point that lacks something. */
@@ -140,7 +163,7 @@ public final class RestorePlanner {
   }
 
   private RestorePlan.Topic topic(SavedTopic saved, long ageMs) {
-    List<ChainReader.Found> packs = chains.findReadable(saved);
+    List<ChainReader.Found> packs = packsOf(saved);
     String name = selection.newName().orElse(saved.name());
     return new RestorePlan.Topic(
         name,
@@ -149,6 +172,19 @@ public final class RestorePlanner {
         name.equals(saved.name())
             ? RestoredRetention.of(saved, packs, chains, target.timestampMs(), ageMs)
             : RestoredRetention.UNLIMITED);
+  }
+
+  private List<ChainReader.Found> packsOf(SavedTopic saved) {
+    try {
+      return chains.findReadable(saved);
+    } catch (BackupException failure) {
+      throw failure.kind() == Kind.BACKUP_DAMAGED
+          ? new BackupException(
+              failure.kind(),
+              failure.getMessage()
+                  + " Restore the other topics with --exclude, or an earlier point with --at.")
+          : failure;
+    }
   }
 
   private static void requireFree(List<RestorePlan.Topic> topics, Map<String, UUID> present) {

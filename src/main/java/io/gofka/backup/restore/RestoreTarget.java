@@ -11,6 +11,7 @@ import io.gofka.protocol.message.WriteRestoreResponse.RestoredLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** The cluster into which a backup is restored. Calls block. */
@@ -44,6 +45,9 @@ public interface RestoreTarget extends Clock {
 
   /** The ids of all topics, by their names. */
   Map<String, UUID> topics();
+
+  /** The names among these that the user may not describe, whether such a topic exists or not. */
+  Set<String> forbiddenTopics(List<String> names);
 
   Optional<Unfinished> find(String restore);
 

@@ -53,6 +53,7 @@ final class Copier {
   private long progress;
   private long progressAtMs;
   private boolean isScheduled;
+  private boolean storesPacks = true;
   private boolean isReading;
 
   /** Null until a pack can't be stored or read. */
@@ -79,6 +80,12 @@ final class Copier {
     running = promise;
     tick(promise);
     return promise.future();
+  }
+
+  /** Begins no pack, for whose upload the caller would have to wait. */
+  Future<Void> copyBriefly(List<TopicCopy> wanted, long deadlineMs) {
+    storesPacks = false;
+    return copy(wanted, deadlineMs, () -> {}).andThen(ended -> storesPacks = true);
   }
 
   /** Completes when all batches that the topics have taken are stored. */
@@ -153,7 +160,9 @@ final class Copier {
     } else if (source.nowMs() - progressAtMs > MAX_STALL_MS) {
       topics.forEach(topic -> topic.partitions().forEach(PartitionCopy::giveUp));
     }
-    storeFullPacks();
+    if (storesPacks) {
+      storeFullPacks();
+    }
     steps.carryOut(due, selection);
     // A partition that waits for its last batch holds its answer, so no further answer may come.
     Optional<TopicCopy> waiting = topics.stream().filter(TopicCopy::needsLastBatch).findFirst();

@@ -240,13 +240,22 @@ final class Cut {
                 topic ->
                     topic.partitions().stream()
                         .map(it -> obstacleIn(it, positionsNow.contains(topic.name()))));
-    return Stream.concat(Stream.of(obstacle), ofPartitions)
+    Set<TopicCopy> present = Set.copyOf(topics.all());
+    Stream<String> deletions =
+        cutTopics.stream()
+            .filter(topic -> !present.contains(topic))
+            .map(topic -> "Topic '" + topic.name() + "' was deleted right after its end was read.");
+    return Stream.of(Stream.of(obstacle), deletions, ofPartitions)
+        .flatMap(causes -> causes)
         .filter(cause -> !cause.isEmpty())
         .findFirst()
         .orElse("");
   }
 
-  /** A partition that is younger than the cut may end later, if it has only plain records. */
+  /**
+   * A partition that is younger than the cut may end later, if it has all its records, and only
+   * plain records.
+   */
   private String obstacleIn(PartitionCopy partition, boolean holdsPositions) {
     String topic = partition.name().topic();
     if (!partition.disturbance().isEmpty()) {
@@ -260,7 +269,7 @@ final class Cut {
     }
     boolean mayBeAhead =
         partition.hasTransactions() || holdsPositions || TopicRoles.isChangelog(topic);
-    return mayBeAhead && partition.copiedBytes() > 0
+    return (mayBeAhead && partition.copiedBytes() > 0) || partition.saved().startOffset() > 0
         ? partition.name() + " was created while the ends were read."
         : "";
   }

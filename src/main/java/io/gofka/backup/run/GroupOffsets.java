@@ -2,6 +2,7 @@ package io.gofka.backup.run;
 
 import io.gofka.backup.format.SavedPartition;
 import io.gofka.backup.format.SavedTopic;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Words;
 import io.gofka.mirror.plan.GroupView;
@@ -50,8 +51,16 @@ record GroupOffsets(
   /** Why groups are missing; empty if none is. */
   String problem() {
     List<String> causes = new ArrayList<>(failure().isEmpty() ? List.of() : List.of(failure()));
-    refused().forEach((name, why) -> causes.add("group '" + name + "' can't be read: " + why));
+    refused()
+        .forEach(
+            (name, why) -> causes.add("group '" + name + "' can't be read: " + why + remedy(why)));
     return Words.list(causes);
+  }
+
+  private static String remedy(String error) {
+    return error.equals(ErrorCode.GROUP_AUTHORIZATION_FAILED.toString())
+        ? " (give the user Describe on it, or leave it out with --groups)"
+        : "";
   }
 
   /** Empty also if a coordinator has failed, whose groups are unknown. */
@@ -74,6 +83,21 @@ record GroupOffsets(
 
   Map<String, Map<TopicPartition, GroupView.Offset>> startOffsetsIn(List<SavedTopic> topics) {
     return capped(sharing, topics);
+  }
+
+  /** The groups whose offsets {@link #committedIn} has to lower. */
+  SortedSet<String> beyondTheEndsOf(List<SavedTopic> topics) {
+    List<SavedTopic> complete = topics.stream().filter(SavedTopic::isComplete).toList();
+    var read = committing.value().orElse(Map.of());
+    SortedSet<String> beyond = new TreeSet<>();
+    committedIn(complete)
+        .forEach(
+            (name, saved) -> {
+              if (!read.get(name).offsets().entrySet().containsAll(saved.entrySet())) {
+                beyond.add(name);
+              }
+            });
+    return beyond;
   }
 
   /** A group beyond a partition's end would skip new records. */

@@ -12,6 +12,7 @@ import io.gofka.backup.store.ArchivedPacks;
 import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.backup.store.Cleanup;
+import io.gofka.common.Words;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.plan.MirrorSelection;
 import io.gofka.platform.config.NamePattern;
@@ -276,7 +277,7 @@ public final class Round {
 
     @Override
     public void copyFor(List<TopicCopy> some, long limitMs) {
-      var unused = source.await(() -> copier.copy(some, source.nowMs() + limitMs, () -> {}));
+      var unused = source.await(() -> copier.copyBriefly(some, source.nowMs() + limitMs));
     }
 
     void copy(List<TopicCopy> some) {
@@ -304,6 +305,12 @@ public final class Round {
     long nowMs = source.nowMs();
     requireSteadyClock(timestampMs - continuedAtMs, nowMs - continuedAtMonotonicMs);
     List<SavedTopic> saved = topics.saved();
+    Set<String> beyond = groups.beyondTheEndsOf(saved);
+    if (!beyond.isEmpty() && guarantee.level() != Guarantee.Level.NONE) {
+      warn(
+          "An offset of %s lies beyond its partition's end. The point has the end instead."
+              .formatted(Words.named("group", beyond)));
+    }
     var point =
         new Point(
             options.selection().sourceClusterId(),

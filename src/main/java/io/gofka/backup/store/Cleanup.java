@@ -10,6 +10,7 @@ import io.gofka.common.Clock;
 import io.gofka.platform.bucket.Bucket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Deletes points and packs. Points go first, so no point ever lacks a pack. Each call lists the
@@ -101,13 +103,21 @@ public final class Cleanup {
   /**
    * The first points in the order of writing, as far as they are dated before a time. The last
    * complete point that is an hour old stays with all later points: a round may be continuing it.
+   *
+   * @param isForced whether an incomplete point may take that place, as when no round can read a
+   *     topic
    */
-  public static List<PointName> pointsBefore(Backup backup, long timestampMs, Clock clock) {
-    PointName lastComplete =
-        backup.lastCompleteBefore(clock.timestampMs() - MIN_KEEP_MS).stream()
-            .findFirst()
-            .orElse(backup.names().first());
-    return backup.names().headSet(lastComplete, false).stream()
+  public static List<PointName> pointsBefore(
+      Backup backup, long timestampMs, boolean isForced, Clock clock) {
+    long hourAgoMs = clock.timestampMs() - MIN_KEEP_MS;
+    Stream<PointName> oldEnough =
+        isForced
+            ? backup.names().descendingSet().stream().filter(it -> it.timestampMs() <= hourAgoMs)
+            : backup.lastCompleteBefore(hourAgoMs).stream();
+    return backup
+        .names()
+        .headSet(oldEnough.findFirst().orElse(backup.names().first()), false)
+        .stream()
         .takeWhile(name -> name.timestampMs() < timestampMs)
         .toList();
   }
@@ -240,9 +250,16 @@ public final class Cleanup {
     var backup = new Backup(storage);
     Erasure erasure = erasure(backup, topic, ifInUse);
     Deque<Bucket.Entry> packs = new ArrayDeque<>(erasure.packs);
-    for (PointName name : erasure.points) {
+    // Packs that can't make room for a point would only leave the points damaged.
+    Deque<Bucket.Entry> spare =
+        packs.stream().mapToLong(Bucket.Entry::sizeBytes).sum() >= 2 * largestPointBytes()
+            ? packs
+            : new ArrayDeque<>();
+    List<PointName> newestFirst = new ArrayList<>(erasure.points);
+    Collections.reverse(newestFirst);
+    for (PointName name : newestFirst) {
       Point rest = backup.read(name).without(topic);
-      writeInPlaceOf(packs, () -> backup.write(name, rest));
+      writeInPlaceOf(spare, () -> backup.write(name, rest));
     }
     if (ifInUse == IfInUse.FORCE) {
       List<Bucket.Entry> earlier = storage.objects(MARKS);
@@ -258,6 +275,13 @@ public final class Cleanup {
               .formatted(topic));
     }
     packs.forEach(object -> storage.delete(object.key()));
+  }
+
+  private long largestPointBytes() {
+    return storage.objects(PointName.FOLDER).stream()
+        .mapToLong(Bucket.Entry::sizeBytes)
+        .max()
+        .orElse(0);
   }
 
   /**

@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public final class RoundAttempts {
   private static final String REMEDY =
-      " The disk is full, and nothing more may expire. Enlarge the disk, lower --keep, or delete points or a topic with `gofka backup forget`.";
+      " The disk is full, and nothing more may expire; points after the last complete point never do. Enlarge the disk, lower --keep, or delete points or a topic with `gofka backup forget`.";
 
   private final Storage storage;
   private final OptionalLong keepMs;

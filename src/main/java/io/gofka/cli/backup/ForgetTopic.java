@@ -41,7 +41,7 @@ final class ForgetTopic implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Erase the topic although the newest point or an unfinished round has it, as on a full disk. A running round fails.")
+          "Erase the topic although the newest point or an unfinished round has it, as on a full disk. A running round fails. With --before, also delete the last complete point if later points are incomplete.")
   private boolean force;
 
   @Option(
@@ -53,8 +53,8 @@ final class ForgetTopic implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if ((topic == null) == (before == null) || (force && topic == null)) {
-      throw output.mistake("Give either --topic, with or without --force, or --before");
+    if ((topic == null) == (before == null)) {
+      throw output.mistake("Give either --topic or --before");
     }
     if (topic != null) {
       return location.read(output, this::forget);
@@ -64,19 +64,22 @@ final class ForgetTopic implements Callable<Integer> {
   }
 
   private int forgetPoints(Backup backup, long beforeMs) {
-    List<PointName> points = Cleanup.pointsBefore(backup, beforeMs, Clock.SYSTEM);
+    List<PointName> points = Cleanup.pointsBefore(backup, beforeMs, force, Clock.SYSTEM);
     if (points.isEmpty()) {
       throw new BackupException(
           BackupException.Kind.BACKUP_NOT_FOUND,
-          "No point before that time can be deleted. The last complete point that is an hour old stays, and all later points.");
+          "No point before that time can be deleted. The last complete point that is an hour old stays, and all later points. If the later points are incomplete, --force keeps only the last point that is an hour old.");
     }
     PointName kept = backup.names().higher(points.get(points.size() - 1));
     Optional<String> stays = OldVersions.afterDeletingPoints(backup.storage());
     String plan =
-        "Delete %s, and the packs that are a day old and that no other point needs. The oldest point is then of %s.%s"
+        "Delete %s, and the packs that are a day old and that no other point needs. The oldest point is then of %s.%s%s"
             .formatted(
                 Counts.of(points.size(), "point"),
                 BackupTimes.time(kept),
+                backup.names().tailSet(kept, true).stream().anyMatch(PointName::isComplete)
+                    ? ""
+                    : " No complete point remains.",
                 stays.map(it -> " " + it).orElse(""));
     boolean erases = options.confirmsOffline(output, out -> out.println(Printable.of(plan)));
     Cleanup.Deleted deleted =

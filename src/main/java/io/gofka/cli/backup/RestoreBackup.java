@@ -17,6 +17,7 @@ import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.value.TopicNames;
+import io.gofka.common.ClientName;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.GroupView;
@@ -201,7 +202,7 @@ final class RestoreBackup implements Callable<Integer> {
     groups.forEach(
         (group, offsets) ->
             table.add(
-                Printable.of(group),
+                Printable.of(ClientName.shown(group)),
                 Counts.text(offsets.size()),
                 offsets.keySet().stream()
                     .map(TopicPartition::topic)

@@ -165,7 +165,7 @@ public final class GroupReader {
             AdminCalls.check(response.errorCode(), "the groups can't be listed", null);
           }
           return response.groups().stream()
-              .filter(group -> group.groupId().equals(name))
+              .filter(group -> group.groupId().equals(name) && isOfConsumers(group))
               .flatMap(
                   group ->
                       types.stream()
@@ -249,12 +249,16 @@ public final class GroupReader {
         };
     return calls.repeat(
         ApiKey.LIST_GROUPS,
-        () -> fromBrokers(id -> coordinatedBy(id, wanted, onRefused, more), skips));
+        () ->
+            fromBrokers(
+                id -> coordinatedBy(id, wanted.and(GroupReader::isOfConsumers), onRefused, more),
+                skips));
   }
 
   /**
    * As {@link #fromCoordinators}, and checks that no partition of {@code __consumer_offsets} is
-   * left out. The check needs Describe on that topic.
+   * left out. The check needs Describe on that topic. Groups of any protocol are included, because
+   * they may have offsets.
    *
    * @param onRefused gets the groups that another attempt wouldn't describe either
    * @param skips whether to go on without the groups of a broker that has failed, or of a partition
@@ -337,12 +341,18 @@ public final class GroupReader {
   }
 
   private static boolean isOf(GroupDetails.Type type, ListedGroup group) {
-    if (type != GroupDetails.Type.CLASSIC) {
-      return group.groupType().equalsIgnoreCase(type.name());
-    }
-    // Only consumers commit offsets; a group without members may have no protocol type.
-    return (group.groupType().isEmpty() || group.groupType().equalsIgnoreCase(type.name()))
-        && (group.protocolType().isEmpty() || group.protocolType().equals("consumer"));
+    return group.groupType().equalsIgnoreCase(type.name())
+        || (type == GroupDetails.Type.CLASSIC && group.groupType().isEmpty());
+  }
+
+  /**
+   * False for a classic group with another protocol, such as the workers of Kafka Connect. A group
+   * without members may have no protocol type.
+   */
+  private static boolean isOfConsumers(ListedGroup group) {
+    return !isOf(GroupDetails.Type.CLASSIC, group)
+        || group.protocolType().isEmpty()
+        || group.protocolType().equals("consumer");
   }
 
   /** Of a type that is switched off, only what the list says is known. */

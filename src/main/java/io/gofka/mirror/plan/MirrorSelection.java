@@ -49,7 +49,8 @@ public final class MirrorSelection {
   }
 
   public boolean hasGroup(String name) {
-    return groups.matches(name);
+    // The default pattern's dot matches no line break, which an id may have.
+    return mirror.groups().equals(MirrorImage.DEFAULT_GROUPS) || groups.matches(name);
   }
 
   static boolean hasAclsOf(byte resourceType) {

@@ -29,7 +29,7 @@ public record MirroredSettings(
       List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
   /** Before Kafka 4.0, it applies where the two limits above are not set. */
-  private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+  public static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
 
   private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 

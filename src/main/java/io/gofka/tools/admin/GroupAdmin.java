@@ -124,7 +124,7 @@ public final class GroupAdmin {
 
   /** For a share group without members, which is created if it is missing. */
   public Uni<Void> setStartOffsets(String group, String topic, Map<Integer, Long> starts) {
-    return loop.uni(() -> parts.progress().setStartOffsets(group, topic, starts));
+    return loop.uniWithCause(() -> parts.progress().setStartOffsets(group, topic, starts));
   }
 
   /** For a group without members. The request names its topics by name and by id. */

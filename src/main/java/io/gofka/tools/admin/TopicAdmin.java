@@ -140,7 +140,12 @@ public final class TopicAdmin {
     return loop.uni(() -> calls.cluster().ask(metadata(null)).map(TopicListing::of));
   }
 
-  /** As {@link #listing}, from each running broker that answers within some seconds. */
+  /** What one broker knows of these topics. Creates none. */
+  public Uni<TopicListing> listing(Collection<String> names) {
+    return loop.uni(() -> calls.cluster().ask(metadataOf(names)).map(TopicListing::of));
+  }
+
+  /** As {@link #listing()}, from each running broker that answers within some seconds. */
   public Uni<List<TopicListing>> listingOfAnsweringBrokers() {
     Call<MetadataResponse> call = metadata(null);
     return loop.uni(
@@ -152,8 +157,7 @@ public final class TopicAdmin {
 
   /** What each running broker knows of these topics. Creates none. */
   public Uni<List<TopicListing>> listingOfEachBroker(Collection<String> names) {
-    Call<MetadataResponse> call =
-        metadata(names.stream().map(name -> new MetadataRequestTopic().name(name)).toList());
+    Call<MetadataResponse> call = metadataOf(names);
     return loop.uni(
         () ->
             calls
@@ -164,6 +168,10 @@ public final class TopicAdmin {
                             .map(it -> calls.send(it.nodeId(), call).map(TopicListing::of))
                             .toList())
                 .compose(answers -> Future.all(answers).map(all -> all.<TopicListing>list())));
+  }
+
+  private static Call<MetadataResponse> metadataOf(Collection<String> names) {
+    return metadata(names.stream().map(name -> new MetadataRequestTopic().name(name)).toList());
   }
 
   /**

@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
  * Whether a backup holds the commits of one coordinator. Part of {@link TransactionCoordinator}.
  *
  * <p>A hold begins at once, and is granted when the commits that were decided before have all their
- * markers. It ends with its release, or by itself. It is only in memory, so a hold that a
- * coordinator still has at the release was never interrupted by an election.
+ * markers. It ends with its release, or by itself. It is only in memory and begins only once, so a
+ * hold that a coordinator still has at the release was never interrupted by an election.
  */
 final class CommitHold {
   /** A commit that has waited for long was refused, and its producer needs time to repeat it. */
@@ -23,13 +23,14 @@ final class CommitHold {
   /** A partition that takes longer for a marker is probably offline. */
   static final long MAX_MARKER_WAIT_MS = 500;
 
+  private final BegunHolds begun;
   private final BiConsumer<Step<TransactionRecord>, String> resume;
 
   /** The transactional ids for whose markers the request for the hold waits. */
   private final Set<String> committing = new HashSet<>();
 
   private final Set<String> delayed = new LinkedHashSet<>();
-  private OptionalLong lastHoldId = OptionalLong.empty();
+  private long lastHoldId;
   private boolean isOn;
   private long requestId;
   private long beganMs;
@@ -39,7 +40,8 @@ final class CommitHold {
   /**
    * @param resume gets each transactional id whose commit has waited, when the hold ends
    */
-  CommitHold(BiConsumer<Step<TransactionRecord>, String> resume) {
+  CommitHold(BegunHolds begun, BiConsumer<Step<TransactionRecord>, String> resume) {
+    this.begun = begun;
     this.resume = resume;
   }
 
@@ -53,12 +55,12 @@ final class CommitHold {
    * @param decided the transactional ids with a commit that lacks markers
    */
   void begin(Step<TransactionRecord> step, long request, long holdId, Collection<String> decided) {
-    if (isOn || step.nowMs() < refusesUntilMs || isLast(holdId)) {
+    if (isOn || step.nowMs() < refusesUntilMs || !begun.tryBegin(holdId)) {
       step.answer(request, false);
       return;
     }
     isOn = true;
-    lastHoldId = OptionalLong.of(holdId);
+    lastHoldId = holdId;
     requestId = request;
     beganMs = step.nowMs();
     committing.addAll(decided);
@@ -69,15 +71,11 @@ final class CommitHold {
 
   /** Answered with whether no commit has written a marker since the hold was granted. */
   void release(Step<TransactionRecord> step, long request, long holdId) {
-    boolean isOwn = isOn && isLast(holdId);
+    boolean isOwn = isOn && holdId == lastHoldId;
     step.answer(request, isOwn && committing.isEmpty());
     if (isOwn) {
       end(step);
     }
-  }
-
-  private boolean isLast(long holdId) {
-    return lastHoldId.equals(OptionalLong.of(holdId));
   }
 
   void onCommitDelayed(String transactionalId) {

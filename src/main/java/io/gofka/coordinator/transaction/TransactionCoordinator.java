@@ -51,16 +51,22 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   private final MarkerDelivery markers;
   private final TransactionClaims claims;
   private final WaitingRequests waiting = new WaitingRequests();
-  private final CommitHold hold = new CommitHold(this::resumeCommit);
+  private final CommitHold hold;
 
   /**
    * @param coordinatorEpoch the leader epoch of the partition
+   * @param begunHolds shared with the partition's earlier coordinators on this broker
    */
-  TransactionCoordinator(TransactionSettings settings, CoordinatorHost host, int coordinatorEpoch) {
+  TransactionCoordinator(
+      TransactionSettings settings,
+      CoordinatorHost host,
+      int coordinatorEpoch,
+      BegunHolds begunHolds) {
     this.settings = settings;
     this.host = host;
     this.ids = new TransactionalIds(settings);
     this.markers = new MarkerDelivery(host, coordinatorEpoch);
+    this.hold = new CommitHold(begunHolds, this::resumeCommit);
     this.claims =
         new TransactionClaims(
             host, ids, (step, id, aborting) -> abortUnasked(step, id, aborting, Outcome.FENCED));

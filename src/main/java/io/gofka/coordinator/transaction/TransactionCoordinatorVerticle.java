@@ -13,7 +13,9 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.record.compression.Codec;
 import io.netty.buffer.ByteBufUtil;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Coordinates the transactional ids whose partitions of {@code __transaction_state} this broker
@@ -32,6 +34,7 @@ public final class TransactionCoordinatorVerticle
   private final Clock clock;
   private final EndedTransactions ended = new EndedTransactions();
   private final Host host = new Host();
+  private final Map<Integer, BegunHolds> begunHolds = new HashMap<>();
 
   /**
    * @param brokerId numeric id of this broker
@@ -53,7 +56,8 @@ public final class TransactionCoordinatorVerticle
   @Override
   protected TransactionCoordinator newStateMachine(
       TopicIdPartition partition, int coordinatorEpoch) {
-    return new TransactionCoordinator(settings, host, coordinatorEpoch);
+    BegunHolds begun = begunHolds.computeIfAbsent(partition.partition(), any -> new BegunHolds());
+    return new TransactionCoordinator(settings, host, coordinatorEpoch, begun);
   }
 
   @Override

@@ -99,6 +99,25 @@ class CommitHoldTest extends TransactionsTestBase {
   }
 
   @Test
+  void lateDuplicateDoesNotBeginTheHoldAgainAfterTheSameBrokerIsElected() {
+    assertTrue(hold(1).get());
+    world.failOver();
+    assertFalse(hold(1).get());
+    assertFalse(release(1).get());
+  }
+
+  @Test
+  void lateDuplicateDoesNotBeginTheHoldAgainAfterAnotherHold() {
+    assertTrue(hold(1).get());
+    world.failOver();
+    assertTrue(hold(2).get());
+    assertTrue(release(2).get());
+    world.pass(HoldCommits.distanceAfterMs(0));
+    assertFalse(hold(1).get());
+    assertTrue(hold(3).get());
+  }
+
+  @Test
   void transactionDoesNotTimeOutWhileItsCommitIsHeld() {
     ProducerIdAndEpoch producer = begun();
     world.pass(TIMEOUT_MS - 1);

@@ -80,6 +80,7 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   private final Deque<Effect.Append<TransactionRecord>> uncommitted = new ArrayDeque<>();
   private final Map<Long, Answer<?>> answers = new HashMap<>();
+  private final BegunHolds begunHolds = new BegunHolds();
   private CoordinatorCore<TransactionRecord, TransactionCoordinator> core;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean holdsLog;
@@ -103,7 +104,7 @@ final class CoordinatorFixture implements CoordinatorHost {
     holdsLog = false;
     core =
         new CoordinatorCore<>(
-            new TransactionCoordinator(SETTINGS, this, ++coordinatorEpoch),
+            new TransactionCoordinator(SETTINGS, this, ++coordinatorEpoch, begunHolds),
             COMMIT_TIMEOUT_MS,
             new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
     log.forEach(core::replay);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.simulation.HoldingBackup.Situation;
 import io.gofka.simulation.TransactionHistory.Tally;
 import io.gofka.simulation.TransactionSimulation.Result;
 import io.gofka.support.Amount;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class ClusterTransactionsSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 16, 120);
+  private static final Seeds SEEDS = Seeds.of(1, 16, 80);
+  private static final Seeds SEEDS_WITH_HOLDS = Seeds.of(1, 16, 40);
   private static final Seeds SEEDS_WITH_BLACKOUTS = Seeds.of(1, 8, 120).sharedBy(4);
   private static final int SEEDS_WITH_KILL_POINTS = Amount.rounds(2, 4);
   private static final int SEEDS_RUN_TWICE = Amount.rounds(1, 2);
@@ -43,6 +45,22 @@ class ClusterTransactionsSimulationTest {
       assertTrue(
           tallies.get(Tally.COMMITTED) > 30L * SEEDS.count(), "hardly anything was committed");
       assertTrue(read > 100L * SEEDS.count(), "hardly anything was read");
+    }
+  }
+
+  @Test
+  @InCi
+  void eachTransactionIsWholeOrOpenDuringAConfirmedHold() {
+    Map<Situation, Long> holds = new TreeMap<>();
+    SeedResult.checkAll(SEEDS_WITH_HOLDS, TransactionSimulation::runWithHolds)
+        .forEach(result -> result.holds().forEach((k, n) -> holds.merge(k, n, Long::sum)));
+    System.out.printf("Holds: %d seeds, %s%n", SEEDS_WITH_HOLDS.count(), holds);
+    if (SEEDS_WITH_HOLDS.isFullSample()) {
+      assertEquals(
+          List.of(Situation.values()), List.copyOf(holds.keySet()), "not all has happened");
+      assertTrue(
+          holds.get(Situation.CONFIRMED) > 5L * SEEDS_WITH_HOLDS.count(),
+          "hardly any hold was confirmed");
     }
   }
 
@@ -75,6 +93,7 @@ class ClusterTransactionsSimulationTest {
     check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);
     check(Seeds.kept("takeover-seeds.txt"), Blackouts.AMID_TAKEOVERS);
     check(Seeds.kept("takeover-without-elr-seeds.txt"), Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);
+    SeedResult.checkAll(Seeds.kept("hold-seeds.txt"), TransactionSimulation::runWithHolds);
   }
 
   @CanIgnoreReturnValue

@@ -31,6 +31,7 @@ public enum Hunter implements LongConsumer {
   BUCKET_OWNERS,
   GROUPS,
   TRANSACTIONS,
+  HELD_COMMITS,
   LOST_EPOCHS,
   ALL_GROUPS,
   BALANCING,
@@ -52,10 +53,8 @@ public enum Hunter implements LongConsumer {
       case TIERS -> TierMutants.all();
       case BUCKET_OWNERS -> OwnerMutants.all();
       case GROUPS -> GroupMutants.all();
-      case TRANSACTIONS ->
-          TransactionMutants.all().stream()
-              .filter(mutant -> !TransactionMutants.LOST_EPOCHS.contains(mutant))
-              .toList();
+      case TRANSACTIONS -> TransactionMutants.withoutLosses();
+      case HELD_COMMITS -> TransactionMutants.HELD_COMMITS;
       case LOST_EPOCHS -> TransactionMutants.LOST_EPOCHS;
       case ALL_GROUPS -> AllGroupsMutants.all();
       case BALANCING -> BalancingMutants.all();
@@ -88,6 +87,7 @@ public enum Hunter implements LongConsumer {
       case TIERS -> TierSimulation.run(seed, false).check();
       case BUCKET_OWNERS -> CopiesSimulationTest.run(seed);
       case TRANSACTIONS -> runTransactions(seed, Blackouts.NONE);
+      case HELD_COMMITS -> TransactionSimulation.runWithHolds(seed, false).check();
       case LOST_EPOCHS -> {
         runTransactions(seed, Blackouts.AMID_TAKEOVERS);
         runTransactions(seed, Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);

@@ -52,6 +52,7 @@ final class TransactionHistory {
   private final Map<Place, EndTxnMarker.Type> outcomes = new HashMap<>();
   private final Map<String, List<Long>> committedInputs = new HashMap<>();
   private final Map<Tally, Long> tallies = new TreeMap<>();
+  private final SplitCommits splits;
 
   /** What is counted, to show that a run has covered it. */
   enum Tally {
@@ -65,6 +66,11 @@ final class TransactionHistory {
 
   TransactionHistory(World world) {
     this.world = world;
+    this.splits = new SplitCommits(world);
+  }
+
+  SplitCommits splits() {
+    return splits;
   }
 
   Map<Tally, Long> tallies() {
@@ -275,6 +281,13 @@ final class TransactionHistory {
       outcomes.put(new Place(partition, records.baseOffset), type);
       if (type == EndTxnMarker.Type.COMMIT) {
         committedInputs.computeIfAbsent(job.id(), any -> new ArrayList<>()).addAll(records.inputs);
+      }
+    }
+    if (type == EndTxnMarker.Type.COMMIT) {
+      if (open.keySet().stream().anyMatch(writer -> writer.producerId == batch.producerId())) {
+        splits.onSplit(batch.producerId(), first);
+      } else {
+        splits.onWhole(batch.producerId());
       }
     }
   }

@@ -1,11 +1,13 @@
 package io.gofka.simulation;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Deliberate bugs that {@link TransactionSimulation} has to find. */
 final class TransactionMutants {
   private static final String COORDINATOR = "coordinator/transaction/TransactionCoordinator.java";
+  private static final String VERTICLE =
+      "coordinator/transaction/TransactionCoordinatorVerticle.java";
+  private static final String HOLD = "coordinator/transaction/CommitHold.java";
 
   private TransactionMutants() {}
 
@@ -23,11 +25,36 @@ final class TransactionMutants {
               "hasNoEpochToGive(metadata) && newId.isEmpty()",
               "metadata.isExhausted() && newId.isEmpty()"));
 
-  static List<Mutant> all() {
-    return Stream.concat(withoutLosses().stream(), LOST_EPOCHS.stream()).toList();
-  }
+  /** Found only with a {@link HoldingBackup}. */
+  static final List<Mutant> HELD_COMMITS =
+      List.of(
+          new Mutant(
+              "a hold lets commits of the older protocol pass",
+              COORDINATOR,
+              "} else if (hold.isOn()",
+              "} else if (hold.isOn() && nextEpoch"),
+          new Mutant(
+              "a hold is granted before decided commits have their markers",
+              HOLD,
+              "committing.addAll(decided);",
+              ""),
+          new Mutant(
+              "a replaced coordinator confirms a hold",
+              VERTICLE,
+              "HoldCommits::releases",
+              "asked -> false"),
+          new Mutant(
+              "an expired hold is confirmed",
+              HOLD,
+              "step.answer(request, isOwn && committing.isEmpty());",
+              "step.answer(request, holdId == lastHoldId && committing.isEmpty());"),
+          new Mutant(
+              "a late duplicate begins a hold again after an election",
+              VERTICLE,
+              "begunHolds.computeIfAbsent(partition.partition(), any -> new BegunHolds())",
+              "new BegunHolds()"));
 
-  private static List<Mutant> withoutLosses() {
+  static List<Mutant> withoutLosses() {
     return List.of(
         new Mutant(
             "a partition accepts records that the coordinator has not verified",

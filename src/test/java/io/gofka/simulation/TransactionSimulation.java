@@ -1,7 +1,6 @@
 package io.gofka.simulation;
 
-import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.TopicImage;
+import io.gofka.simulation.HoldingBackup.Situation;
 import io.gofka.simulation.TransactionHistory.Tally;
 import io.vertx.core.Future;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +41,7 @@ final class TransactionSimulation {
       long hash,
       int stepsOfFirstCommit,
       Map<Tally, Long> tallies,
+      Map<Situation, Long> holds,
       long read,
       Optional<Violation> violation,
       String trace)
@@ -68,25 +69,40 @@ final class TransactionSimulation {
   }
 
   static Result run(long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
-    TransactionSimulation simulation =
-        new TransactionSimulation(seed, killAtStep, blackouts, tracing);
+    return new TransactionSimulation(seed, killAtStep, blackouts, tracing).result(seed, killAtStep);
+  }
+
+  /** With {@link HoldingBackup backups}. Every fourth seed has power failures that lose nothing. */
+  static Result runWithHolds(long seed, boolean tracing) {
+    Blackouts blackouts = Math.floorMod(seed, 4) == 3 ? Blackouts.WITH_FSYNC : Blackouts.NONE;
+    var simulation = new TransactionSimulation(seed, OptionalInt.empty(), blackouts, tracing);
+    simulation.workload.addBackups();
+    return simulation.result(seed, OptionalInt.empty());
+  }
+
+  private Result result(long seed, OptionalInt killAtStep) {
     Optional<Violation> violation = Optional.empty();
     try {
-      simulation.run();
+      run();
     } catch (Violation found) {
       violation = Optional.of(found);
     } catch (RuntimeException thrown) {
       violation = Optional.of(new Violation("simulation doesn't throw", thrown.toString(), thrown));
     }
+    Map<Situation, Long> holds = new TreeMap<>();
+    for (HoldingBackup backup : workload.backups()) {
+      backup.situations().forEach((situation, count) -> holds.merge(situation, count, Long::sum));
+    }
     return new Result(
         seed,
         killAtStep,
-        simulation.world.hash(),
-        simulation.stepsOfFirstCommit,
-        simulation.workload.transactions().tallies(),
-        simulation.workload.dataClients().read(),
+        world.hash(),
+        stepsOfFirstCommit,
+        workload.transactions().tallies(),
+        holds,
+        workload.dataClients().read(),
         violation,
-        simulation.mix + "\n" + simulation.world.lastTrace());
+        mix + "\n" + world.lastTrace());
   }
 
   private void run() {
@@ -111,6 +127,10 @@ final class TransactionSimulation {
       requireTransactionsEnd(logs::anyOpen);
       logs.requireLaterOnesAreWhole();
       return;
+    }
+    if (!workload.backups().isEmpty()) {
+      world.trace("=== elections during holds");
+      workload.electCoordinatorsDuringHolds();
     }
     if (!workload.isCalm()) {
       world.trace("=== coordinators are replaced");
@@ -149,21 +169,14 @@ final class TransactionSimulation {
     long timeoutMs =
         workload.jobs().stream().mapToLong(TransactionalJob::timeoutMs).max().orElse(0);
     // A partition may go back to its preferred leader, whose coordinator gives the timeout anew.
-    List<Integer> epochs = coordinatorEpochs();
+    List<Integer> epochs = workload.coordinatorEpochs();
     await(
         "no transaction hangs",
         timeoutMs + GRACE_MS,
-        () -> coordinatorEpochs().equals(epochs) ? anyOpen.get() : Optional.empty());
-    if (!coordinatorEpochs().equals(epochs)) {
+        () -> workload.coordinatorEpochs().equals(epochs) ? anyOpen.get() : Optional.empty());
+    if (!workload.coordinatorEpochs().equals(epochs)) {
       await("no transaction hangs", timeoutMs + GRACE_MS, anyOpen);
     }
-  }
-
-  private List<Integer> coordinatorEpochs() {
-    return workload.topic(TopicImage.TRANSACTION_STATE).stream()
-        .flatMap(topic -> topic.partitions().stream())
-        .map(PartitionImage::leaderEpoch)
-        .toList();
   }
 
   private Optional<String> missingReads() {

@@ -5,6 +5,7 @@ import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.runtime.CoordinatorPartitions;
+import io.gofka.coordinator.transaction.EndTransaction;
 import io.gofka.coordinator.transaction.OrphanVerticle;
 import io.gofka.coordinator.transaction.SimulatedTransactionLog;
 import io.gofka.coordinator.transaction.TransactionAddresses;
@@ -45,7 +46,7 @@ import java.util.stream.IntStream;
 final class TransactionWorkload extends ReplicationWorkload {
   static final String OUTPUT = "output";
   static final int OUTPUT_PARTITIONS = 3;
-  private static final int STATE_PARTITIONS = 2;
+  static final int STATE_PARTITIONS = 2;
   private static final int JOBS = 4;
 
   /** The last id of the first block: it is allocated, and no run needs so many ids. */
@@ -84,7 +85,9 @@ final class TransactionWorkload extends ReplicationWorkload {
   private final TransactionHistory transactions;
   private final List<TransactionalJob> jobs = new ArrayList<>();
   private final List<CommittedReader> readers = new ArrayList<>();
+  private final List<HoldingBackup> backups = new ArrayList<>();
   private boolean prepared;
+  private boolean prolongsElections;
   private int steps;
   private long lastLossMicros;
 
@@ -183,6 +186,17 @@ final class TransactionWorkload extends ReplicationWorkload {
     return readers;
   }
 
+  /** To be called before the start. Two backups disturb each other's holds. */
+  void addBackups() {
+    for (int i = world.chance(0.2) ? 2 : 1; i > 0; i--) {
+      backups.add(new HoldingBackup(this));
+    }
+  }
+
+  List<HoldingBackup> backups() {
+    return backups;
+  }
+
   /** So far. */
   int steps() {
     return steps;
@@ -221,6 +235,9 @@ final class TransactionWorkload extends ReplicationWorkload {
 
   private void onRequest(
       SimulatedBroker broker, Address<?, ?> address, Object message, Future<?> answer) {
+    if (message instanceof EndTransaction end) {
+      backups.forEach(backup -> backup.onEnd(end, answer));
+    }
     if (prepared && STEPS.contains(address)) {
       int step = onStep(broker);
       broker.trace("step %d: %s %s", step, address.name(), message);
@@ -316,6 +333,40 @@ final class TransactionWorkload extends ReplicationWorkload {
       replaceCoordinatorUnnoticed(index, sessionMicros);
       world.runUntil(world.nowMicros() + sessionMicros);
     }
+  }
+
+  /** Whether a backup may call {@link #electAnyCoordinator} during its hold. */
+  boolean allowsElections() {
+    return !isHealed() || prolongsElections;
+  }
+
+  /** For a healed cluster, where more holds are granted, and successors commit sooner. */
+  void electCoordinatorsDuringHolds() {
+    prolongsElections = true;
+    world.runUntil(world.nowMicros() + 10 * World.SECONDS);
+    prolongsElections = false;
+  }
+
+  /** A partition gets another coordinator, or a new leader epoch with the same broker. */
+  void electAnyCoordinator() {
+    int index = (int) world.between(0, STATE_PARTITIONS - 1);
+    PartitionImage state =
+        topic(TopicImage.TRANSACTION_STATE).orElseThrow().partitions().get(index);
+    TopicPartition partition = new TopicPartition(TopicImage.TRANSACTION_STATE, index);
+    if (world.chance(0.5)) {
+      replaceCoordinatorUnnoticed(index, 1);
+    } else if (state.replicas().size() < knownIds().size()) {
+      admin.spread(partition);
+    } else {
+      admin.moveAway(partition, state.replicas(), world.oneOf(state.replicas()));
+    }
+  }
+
+  List<Integer> coordinatorEpochs() {
+    return topic(TopicImage.TRANSACTION_STATE).stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .map(PartitionImage::leaderEpoch)
+        .toList();
   }
 
   /** Brokers learn of a new leader at different times, so some markers are refused. */
@@ -423,6 +474,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   private void onPrepared() {
     prepared = true;
     jobs.forEach(TransactionalJob::start);
+    backups.forEach(HoldingBackup::start);
     // The readers compare with the history, which doesn't follow logs that may lose batches.
     if (!isLossy()) {
       readers.forEach(CommittedReader::poll);

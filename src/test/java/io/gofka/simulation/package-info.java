@@ -6,7 +6,8 @@
  * around it ({@link io.gofka.simulation.MetadataWorkload}); {@link
  * io.gofka.simulation.ReplicationSimulation} one of a whole cluster with records ({@link
  * io.gofka.simulation.ReplicationWorkload}), and {@link io.gofka.simulation.TransactionSimulation}
- * the same with transactional clients. A seed decides everything, so a failing run is repeated by
+ * the same with transactional clients, and in some runs with a {@link
+ * io.gofka.simulation.HoldingBackup}. A seed decides everything, so a failing run is repeated by
  * its seed. What runs is the cores, the shards of logs, the shell of Raft, and the verticles of
  * metadata and mirrors, as they are: {@link io.gofka.simulation.SimulatedLoop} and {@link
  * io.gofka.simulation.SimulatedBus} stand in for Vert.x.

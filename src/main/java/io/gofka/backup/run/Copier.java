@@ -192,7 +192,7 @@ final class Copier {
         .map(
             read -> {
               waiting.forEach(i -> all.get(i).onLastBatch(Optional.ofNullable(found.get(i))));
-              return read;
+              return null;
             })
         .onComplete(
             read -> {

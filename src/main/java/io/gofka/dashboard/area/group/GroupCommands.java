@@ -20,7 +20,7 @@ import java.util.List;
 final class GroupCommands {
   static final Field GROUP = Field.required("group", Field.Type.TEXT, "Name of the group.");
 
-  private static final String NAME = "The group's name.";
+  static final String NAME = "The group's name.";
 
   record Changed(@Meaning(NAME) String group) {}
 

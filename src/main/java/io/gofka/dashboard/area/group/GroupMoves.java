@@ -46,9 +46,9 @@ final class GroupMoves {
 
   private static final int MAX_DRAWN = 6;
 
-  private static final String OFFSETS =
+  static final String OFFSETS =
       "The numbers of offsets that the group would read again, and skip.";
-  private static final String RATES =
+  static final String RATES =
       "Records per second that the group reads, and that are produced.";
 
   private record Plan(

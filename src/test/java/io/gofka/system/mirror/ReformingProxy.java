@@ -54,7 +54,7 @@ final class ReformingProxy implements AutoCloseable {
               sockets.add(client);
               serve(client, brokerPort);
             } catch (IOException closed) {
-              continue; // The test has closed the proxy or this connection.
+              // The test has closed the proxy or this connection.
             }
           }
         });
@@ -142,7 +142,7 @@ final class ReformingProxy implements AutoCloseable {
 
   /** Breaks all connections, so that a mirror compares its last batches. */
   void disconnect() throws IOException {
-    for (Socket socket : sockets) {
+    for (Socket socket : List.copyOf(sockets)) {
       sockets.remove(socket);
       socket.close();
     }

@@ -46,10 +46,8 @@ final class GroupMoves {
 
   private static final int MAX_DRAWN = 6;
 
-  static final String OFFSETS =
-      "The numbers of offsets that the group would read again, and skip.";
-  static final String RATES =
-      "Records per second that the group reads, and that are produced.";
+  static final String OFFSETS = "The numbers of offsets that the group would read again, and skip.";
+  static final String RATES = "Records per second that the group reads, and that are produced.";
 
   private record Plan(
       @Meaning(OFFSETS) long again,

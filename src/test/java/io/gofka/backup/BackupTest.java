@@ -206,6 +206,17 @@ class BackupTest {
   }
 
   @Test
+  void longCopyIsConfirmedByItsRecordsIfTheClusterFormsItsBatchesAnew() {
+    cluster.reformsBatches = true;
+    var name = new TopicPartition("table", 1);
+    SimulatedSource table = longCompactedLog(name);
+
+    assertEquals(List.of(), fixture.round().point().problems());
+    assertEquals(seen(table.batches()), seen(restoredBatches(name)));
+    assertEquals(0, fixture.round().copiedBytes());
+  }
+
+  @Test
   void copyThatNoPassConfirmsIsIncompleteAndIsNotContinued() {
     var name = new TopicPartition("table", 1);
     SimulatedSource table = longCompactedLog(name);

@@ -69,6 +69,14 @@ public final class RecordCursor implements AutoCloseable {
         && Arrays.deepEquals(records.fields().toArray(), other.records.fields().toArray());
   }
 
+  /** A hash of the current record, equal for records that are {@link #isSameAs the same}. */
+  public int contentHash() {
+    return Arrays.deepHashCode(
+        new Object[] {
+          timestampMs(), batch.isControl(), batch.isTransactional(), records.fields().toArray()
+        });
+  }
+
   private long timestampMs() {
     return batch.timestampType() == TimestampType.LOG_APPEND_TIME
         ? batch.maxTimestamp()

@@ -191,7 +191,9 @@ public final class ConnectionGate {
     } else if (effect instanceof QueueEmptied emptied) {
       accept(emptied.listener());
     } else if (effect instanceof RoomWanted wanted) {
-      makeRoom(wanted.listeners()).onComplete(done -> perform(quota::onRoomMade));
+      // It fails only if the loop shuts down and cancels the pause. A retry would keep the loop
+      // alive.
+      makeRoom(wanted.listeners()).onSuccess(done -> perform(quota::onRoomMade));
     } else {
       throw new IllegalStateException("an effect that isn't handled: " + effect);
     }

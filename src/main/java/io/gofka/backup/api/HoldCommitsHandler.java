@@ -4,13 +4,11 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.coordinator.transaction.HoldCommits;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.HoldCommitsRequest;
 import io.gofka.protocol.message.HoldCommitsResponse;
 import io.vertx.core.Future;
@@ -52,12 +50,5 @@ public final class HoldCommitsHandler implements ApiHandler<HoldCommitsRequest> 
             TransactionAddresses.TRANSACTION_HOLD,
             new HoldCommits(request.holdId(), request.releases()))
         .map(held -> Reply.of(response.held(held)));
-  }
-
-  @Override
-  public ApiMessage errorResponse(HoldCommitsRequest request, ApiException error) {
-    return new HoldCommitsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

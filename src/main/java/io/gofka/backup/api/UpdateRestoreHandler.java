@@ -17,7 +17,6 @@ import io.gofka.mirror.plan.MirroredSettings;
 import io.gofka.mirror.plan.SourceView;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
@@ -79,7 +78,7 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
         ending.endings().add(topic.topicId());
       }
     }
-    // In one command, a topic whose settings are refused would be promoted all the same.
+    // Send two commands, so that refused settings prevent the promotion.
     return send(change, context)
         .compose(done -> request.finishes() ? send(ending, context) : Future.succeededFuture())
         .map(done -> Reply.of(answer));
@@ -141,12 +140,5 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
                   ErrorCode.of(first.errorCode()),
                   "topic '" + first.name() + "': " + first.errorMessage());
             });
-  }
-
-  @Override
-  public ApiMessage errorResponse(UpdateRestoreRequest request, ApiException error) {
-    return new UpdateRestoreResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

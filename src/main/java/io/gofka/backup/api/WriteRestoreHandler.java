@@ -16,7 +16,6 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.WriteRestoreRequest;
 import io.gofka.protocol.message.WriteRestoreRequest.RestoreWrite;
 import io.gofka.protocol.message.WriteRestoreResponse;
@@ -155,12 +154,5 @@ final class WriteRestoreHandler implements ApiHandler<WriteRestoreRequest> {
               }
               return null;
             });
-  }
-
-  @Override
-  public ApiMessage errorResponse(WriteRestoreRequest request, ApiException error) {
-    return new WriteRestoreResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

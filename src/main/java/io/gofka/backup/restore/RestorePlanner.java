@@ -15,6 +15,7 @@ import io.gofka.common.SettingValues;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
+import io.gofka.common.Words;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.GroupView;
@@ -398,11 +399,6 @@ public final class RestorePlanner {
   }
 
   private static String named(List<String> names) {
-    return names.size() <= MAX_NAMED
-        ? String.join(", ", names)
-        : String.join(", ", names.subList(0, MAX_NAMED))
-            + " and "
-            + (names.size() - MAX_NAMED)
-            + " more";
+    return Words.plainList(names, MAX_NAMED);
   }
 }

@@ -4,14 +4,11 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.MirrorDecisions;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AlterMirrorRequest;
-import io.gofka.protocol.message.AlterMirrorResponse;
 import io.vertx.core.Future;
 
 /**
@@ -42,12 +39,5 @@ final class AlterMirrorHandler implements ApiHandler<AlterMirrorRequest> {
                 broker.askController(
                     Commands.ALTER_MIRROR, complete, Command.DEFAULT_TIMEOUT_MS, context))
         .map(Reply::of);
-  }
-
-  @Override
-  public ApiMessage errorResponse(AlterMirrorRequest request, ApiException error) {
-    return new AlterMirrorResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -9,7 +9,6 @@ import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Future;
@@ -40,12 +39,5 @@ final class DescribeMirrorsHandler implements ApiHandler<DescribeMirrorsRequest>
         ? Future.succeededFuture(
             Reply.of(new DescribeMirrorsResponse().metadataOffset(image.metadataOffset())))
         : broker.bus().request(MirrorAddresses.MIRROR_PROGRESS, request).map(Reply::of);
-  }
-
-  @Override
-  public ApiMessage errorResponse(DescribeMirrorsRequest request, ApiException error) {
-    return new DescribeMirrorsResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

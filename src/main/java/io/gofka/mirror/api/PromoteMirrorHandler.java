@@ -16,7 +16,6 @@ import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
@@ -132,12 +131,5 @@ final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorRequest> {
         : "Broker %s has not ended %s, of whose %s replicas %s are in sync."
             .formatted(
                 partition.leader(), name, partition.replicas().size(), partition.isr().size());
-  }
-
-  @Override
-  public ApiMessage errorResponse(PromoteMirrorRequest request, ApiException error) {
-    return new PromoteMirrorResponse()
-        .errorCode(error.errorCode().code())
-        .errorMessage(error.getMessage());
   }
 }

@@ -4,6 +4,7 @@ import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.common.GroupType;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Words;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.AclImage;
@@ -240,13 +241,7 @@ final class Comparison {
     }
     String sentences =
         "Not copied by default: %s%s. To copy all topics, run `gofka mirror set %s --topics '.*'`.";
-    report(
-        Kind.TOPICS_LEFT_OUT,
-        "",
-        sentences,
-        names,
-        unnamed == 0 ? "" : " and " + unnamed + " more",
-        mirror.name());
+    report(Kind.TOPICS_LEFT_OUT, "", sentences, names, Words.andMore(unnamed), mirror.name());
   }
 
   /** Never without its settings: the default retention could delete what the source keeps. */
@@ -458,9 +453,8 @@ final class Comparison {
         (name, topics) -> {
           if (topicsOf(groups.get(name)).stream().anyMatch(confirmed::containsKey)) {
             String sentences =
-                "Streams application %s gets its offsets, but not its state in %s%s. Select these topics, or leave the group out with --groups.";
-            String more = topics.size() == 1 ? "" : " and " + (topics.size() - 1) + " more";
-            report(Kind.TOPICS_LEFT_OUT, "", sentences, name, topics.get(0), more);
+                "Streams application %s gets its offsets, but not its state in %s. Select these topics, or leave the group out with --groups.";
+            report(Kind.TOPICS_LEFT_OUT, "", sentences, name, Words.plainList(topics, 1));
           }
         });
   }
@@ -586,10 +580,9 @@ final class Comparison {
       report(
           Kind.USER_GROUPS_EMPTY,
           "",
-          "The copied ACLs that deny the user group %s%s apply to nobody here, because members are"
+          "The copied ACLs that deny the user group %s apply to nobody here, because members are"
               + " not copied. Add them with 'gofka user-groups add', or set login.oauth.groups_claim.",
-          empty.first(),
-          empty.size() > 1 ? " and " + (empty.size() - 1) + " more" : "");
+          Words.plainList(empty, 1));
     }
   }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * A Vert.x for tests that closes like a node's: its verticles stop, and then it waits for its
  * workers. A worker of a plain Vert.x may still write while JUnit deletes the test's folder.
  *
- * <p>Tests of the client keep a plain Vert.x, because users have one. This extension is registered
- * for all tests in {@code META-INF/services}.
+ * <p>Tests of the client and of Streams keep a plain Vert.x, because users have one. This extension
+ * is registered for all tests in {@code META-INF/services}.
  */
 public final class TestVertx implements AfterEachCallback {
   private static final Queue<Vertx> OF_TEST = new ConcurrentLinkedQueue<>();

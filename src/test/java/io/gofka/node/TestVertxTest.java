@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestVertxTest {
+  private static final List<String> LIBRARIES =
+      List.of("src/test/java/io/gofka/client", "src/test/java/io/gofka/streams");
+
   @Test
   void testEndsOnlyAfterARunningWorker(@TempDir Path folder) throws Exception {
     Vertx vertx = TestVertx.forTest();
@@ -38,12 +41,14 @@ class TestVertxTest {
   }
 
   @Test
-  void noTestWithAFolderHasAPlainVertx() throws IOException {
+  void onlyTestsOfTheLibrariesWithoutAFolderHaveAPlainVertx() throws IOException {
     List<Path> plain = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
       for (Path file : files.filter(each -> each.toString().endsWith("Test.java")).toList()) {
         String source = Files.readString(file);
-        if (source.contains("@TempDir") && source.matches("(?s).*\\bVertx\\.vertx\\(.*")) {
+        boolean mayBePlain =
+            LIBRARIES.stream().anyMatch(file::startsWith) && !source.contains("@TempDir");
+        if (!mayBePlain && source.matches("(?s).*\\bVertx\\.vertx\\(.*")) {
           plain.add(file);
         }
       }

@@ -21,6 +21,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** With a scripted shard and coordinator. Whole clusters are in {@code TransactionSimulation}. */
@@ -42,14 +42,9 @@ import org.junit.jupiter.api.Test;
 class OrphanVerticleTest {
   private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 1), "orders", 0);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final List<PartitionMarker> markers = new CopyOnWriteArrayList<>();
-
-  @AfterEach
-  void stop() throws Exception {
-    TestLoop.await(vertx.close());
-  }
 
   private static Unended orphanOf(long producerId) {
     var writer = new Writer(ORDERS, 0, new ProducerIdAndEpoch(producerId, (short) 5));

@@ -18,6 +18,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.FetchRequest;
 import io.gofka.protocol.message.FetchResponse;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SourceStepsTest {
   private static final int PARTITIONS = 9;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final List<MirroredPartition> partitions = new ArrayList<>();
   private final Set<Integer> copied = ConcurrentHashMap.newKeySet();
   private final Map<Integer, String> problems = new ConcurrentHashMap<>();
@@ -85,7 +86,6 @@ class SourceStepsTest {
   @AfterEach
   void stop() {
     source.loop().uni(source::close).await().atMost(LIMIT);
-    vertx.close().await();
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeConfigsResponse;
@@ -39,7 +40,7 @@ class ScriptedSourceTest {
   /** A backup reads twice even if it doesn't wait. */
   private static final int MORE_THAN_TWO_READINGS = 3;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = TestVertx.forTest();
   private final TwoClusters both = new TwoClusters("scripted");
   private final Queue<Supplier<ListGroupsResponse>> listsOfSecond = new ConcurrentLinkedQueue<>();
   private volatile ErrorCode ofSecond = ErrorCode.NONE;
@@ -57,7 +58,6 @@ class ScriptedSourceTest {
   @AfterEach
   void stop() {
     source.close();
-    vertx.close().await();
   }
 
   private ApiMessage answer(int nodeId, Asked asked) {

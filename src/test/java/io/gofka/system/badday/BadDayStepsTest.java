@@ -7,8 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.HelpTextsTest;
 import io.gofka.dashboard.AllAreas;
 import io.gofka.dashboard.Area;
-import io.gofka.support.Hang;
-import io.vertx.core.Vertx;
+import io.gofka.node.TestVertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +60,9 @@ class BadDayStepsTest {
   @Test
   void everyRouteOfTheDashboardHasAStep() throws Exception {
     List<String> missing = new ArrayList<>();
-    Vertx vertx = Vertx.vertx();
-    try {
-      List<Area> areas = AllAreas.create(vertx);
-      AllAreas.calls(areas).forEach(call -> missing.add(call.method() + " " + call.path()));
-      areas.forEach(area -> area.views().forEach(view -> missing.add("GET /views/" + view.name())));
-    } finally {
-      Hang.await(vertx.close());
-    }
+    List<Area> areas = AllAreas.create(TestVertx.forTest());
+    AllAreas.calls(areas).forEach(call -> missing.add(call.method() + " " + call.path()));
+    areas.forEach(area -> area.views().forEach(view -> missing.add("GET /views/" + view.name())));
 
     missing.removeIf(
         route -> {

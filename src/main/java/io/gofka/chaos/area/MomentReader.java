@@ -9,6 +9,7 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.DemoClients.Group;
 import io.gofka.dashboard.report.ReportedDamage;
+import io.gofka.dashboard.report.ReportedProcess;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -21,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Takes moments for a story from the metadata and the reports of all nodes. The partitions are
@@ -66,7 +70,9 @@ final class MomentReader {
       DemoClients clients = node.section(DemoClients.SECTION);
       if (clients.checker().isPresent()) {
         DemoClients.Check checker = clients.checker().get();
-        check = Optional.of(add(check, read(checker, clients.groupsById().values(), nowMs)));
+        check =
+            Optional.of(
+                add(check, read(checkerOf(node), checker, clients.groupsById().values(), nowMs)));
         acked += newlyAcked(node.nodeId(), checker.acked());
         double latency = (double) checker.p99();
         if (latency > 0) {
@@ -86,10 +92,18 @@ final class MomentReader {
     return before == null ? 0 : Math.max(0, acked - before);
   }
 
-  private static Check read(DemoClients.Check checker, Collection<Group> groups, long nowMs) {
+  /** A checker lives as long as the process of its node. */
+  private static Set<String> checkerOf(NodeState node) {
+    return node.find(ReportedProcess.SECTION)
+        .map(process -> Set.of(node.nodeId() + " " + process.startedAt()))
+        .orElse(Set.of());
+  }
+
+  private static Check read(
+      Set<String> name, DemoClients.Check checker, Collection<Group> groups, long nowMs) {
     int stuck = (int) groups.stream().filter(group -> group.state().equals("failing")).count();
     return new Check(
-        checker.acked(), checker.lost(), nowMs - checker.behind(), checker.pending(), stuck);
+        checker.acked(), checker.lost(), nowMs - checker.behind(), checker.pending(), stuck, name);
   }
 
   private static Check add(Optional<Check> before, Check more) {
@@ -101,7 +115,9 @@ final class MomentReader {
                     one.lost() + more.lost(),
                     Math.min(one.sureUntilMs(), more.sureUntilMs()),
                     Math.max(one.pendingMs(), more.pendingMs()),
-                    one.stuck() + more.stuck()))
+                    one.stuck() + more.stuck(),
+                    Stream.concat(one.checkers().stream(), more.checkers().stream())
+                        .collect(Collectors.toSet())))
         .orElse(more);
   }
 

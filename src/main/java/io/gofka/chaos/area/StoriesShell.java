@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -87,6 +88,7 @@ final class StoriesShell {
   private long timer = -1;
   private long tickedMs;
   private long lastEventBefore;
+  private int openOrders;
 
   StoriesShell(Vertx vertx, Cluster cluster, FaultsShell faults) {
     this.vertx = vertx;
@@ -111,13 +113,28 @@ final class StoriesShell {
 
   /** Begins one fault. Completes with its id and that of the story that tells of it. */
   Future<JsonObject> begin(FaultOrder order) {
-    return listen()
-        .compose(
-            heard -> {
-              Story told = story(FaultWords.order(order, cluster.nodes()));
-              return begin(told, order)
-                  .map(answer -> answer.copy().put("story", told.id()))
-                  .onFailure(refused -> forgetEmpty());
+    return ordered(
+        () ->
+            listen()
+                .compose(
+                    heard -> {
+                      Story told = story(FaultWords.order(order, cluster.nodes()));
+                      return begin(told, order)
+                          .map(answer -> answer.copy().put("story", told.id()));
+                    }));
+  }
+
+  /** When the last order is answered and nothing was broken, there is nothing to tell. */
+  private Future<JsonObject> ordered(Supplier<Future<JsonObject>> order) {
+    openOrders++;
+    return Future.succeededFuture()
+        .compose(start -> order.get())
+        .andThen(
+            answered -> {
+              if (--openOrders == 0 && story.filter(Story::hasFaults).isEmpty()) {
+                story = Optional.empty();
+                rest();
+              }
             });
   }
 
@@ -126,6 +143,10 @@ final class StoriesShell {
    * story.
    */
   Future<JsonObject> run(Scenario scenario, String by, Optional<Relay> relay) {
+    return ordered(() -> beginScenario(scenario, by, relay));
+  }
+
+  private Future<JsonObject> beginScenario(Scenario scenario, String by, Optional<Relay> relay) {
     return listen()
         .compose(heard -> story.isPresent() ? Future.<Void>succeededFuture() : late.await())
         .compose(waited -> listen()) // Another story may have ended the listening meanwhile.
@@ -149,7 +170,6 @@ final class StoriesShell {
                       refused -> {
                         steps.clear();
                         told.expectMore(false);
-                        forgetEmpty();
                       });
             });
   }
@@ -222,8 +242,8 @@ final class StoriesShell {
 
   private Future<JsonObject> begin(Story current, FaultOrder order) {
     long orderedMs = cluster.nowMs(); // A killed process is gone before its end is reported.
-    return faults
-        .begin(order, false)
+    return Future.succeededFuture()
+        .compose(start -> faults.begin(order, false)) // It throws some of its refusals.
         .onSuccess(
             answer -> {
               String id = answer.getString("id");
@@ -290,13 +310,6 @@ final class StoriesShell {
 
   private String id(long nowMs) {
     return cluster.selfNodeId() + "-" + Long.toString(nowMs, Character.MAX_RADIX);
-  }
-
-  private void forgetEmpty() {
-    if (story.isPresent() && !story.get().hasFaults()) {
-      story = Optional.empty();
-      rest();
-    }
   }
 
   private void rest() {

@@ -4,6 +4,7 @@ import io.gofka.metadata.image.PartitionCount;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * What can be seen of the cluster at one moment.
@@ -72,6 +73,12 @@ public record Moment(
    *     it as lost; in milliseconds since 1970
    * @param pendingMs for how long the oldest record has been waiting for its acknowledgement
    * @param stuck consumer groups that can't read
+   * @param checkers whose figures these are. A checker that has started again has another name
    */
-  public record Check(long acked, long lost, long sureUntilMs, long pendingMs, int stuck) {}
+  public record Check(
+      long acked, long lost, long sureUntilMs, long pendingMs, int stuck, Set<String> checkers) {
+    public Check {
+      checkers = Set.copyOf(checkers);
+    }
+  }
 }

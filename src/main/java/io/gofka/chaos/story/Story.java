@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,6 +101,7 @@ public final class Story {
   private final List<Line> lines = new ArrayList<>();
   private final Map<Long, Integer> lineOfEvent = new HashMap<>();
   private final Map<String, Fault> faults = new TreeMap<>();
+  private final Set<String> checkers = new HashSet<>();
   private final Curve curve = new Curve();
   private final Figures figures;
   private final AwaitedRepairs repairs = new AwaitedRepairs();
@@ -132,6 +134,7 @@ public final class Story {
     this.latest = quiet.get(quiet.size() - 1);
     this.before = latest;
     this.checkBefore = latest.check();
+    checkBefore.ifPresent(check -> checkers.addAll(check.checkers()));
     quiet.forEach(moment -> curve.add(moment.atMs(), moment.records()));
   }
 
@@ -258,6 +261,7 @@ public final class Story {
     latest = now;
     curve.add(now.atMs(), now.records());
     figures.onMoment(now, isBroken() || repairs.arePending(now));
+    now.check().ifPresent(check -> checkers.addAll(check.checkers()));
     now.check().ifPresent(check -> watchClients(check, now.atMs()));
     if (figures.fullMs().isEmpty()) {
       calmSinceMs = now.atMs();
@@ -350,8 +354,11 @@ public final class Story {
       finish(Outcome.UNCHECKED, "info", whyUnchecked(now));
     } else if (now.check().get().sureUntilMs() > Math.max(calmSinceMs, leadersAwayMs)) {
       long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
-      lost = missing < 0 ? Optional.empty() : Optional.of(missing);
-      if (missing < 0) {
+      boolean isIncomplete = missing <= 0 && lacksAChecker(now);
+      lost = missing < 0 || isIncomplete ? Optional.empty() : Optional.of(missing);
+      if (isIncomplete) {
+        finish(Outcome.UNCHECKED, "info", whyUnchecked(now));
+      } else if (missing < 0) {
         finish(
             Outcome.UNCHECKED,
             "info",
@@ -382,9 +389,13 @@ public final class Story {
     }
   }
 
+  /** Nobody looks for the records of a checker that has ended, or has started again. */
+  private boolean lacksAChecker(Moment now) {
+    return !now.check().map(Moment.Check::checkers).orElse(Set.of()).containsAll(checkers);
+  }
+
   private String whyUnchecked(Moment now) {
-    long ackedBefore = checkBefore.map(Moment.Check::acked).orElse(0L);
-    if (now.check().map(Moment.Check::acked).orElse(0L) < ackedBefore) {
+    if (lacksAChecker(now)) {
       return "Lost records were not counted: the checker was stopped meanwhile.";
     }
     return (now.records() > before.records()

@@ -277,6 +277,57 @@ class FaultsTest {
     assertTrue(refused.getMessage().contains("one broker alone"), refused.getMessage());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void refusedFaultLeavesNoStoryThatBlocksScenarios(boolean told) {
+    ChaosArea area = demoOfTwoBrokers(true);
+    for (JsonObject request :
+        List.of(fault("damage-record", "2"), fault("fence", "3"), fault("kill", "4"))) {
+      assertThrows(Refused.class, () -> call(area, "faults.begin", request.put("told", told)));
+      assertEquals(Set.of(), stories(area));
+    }
+    call(area, "scenarios.run", new JsonObject().put("scenario", "leader-kill"));
+  }
+
+  @Test
+  void refusedScenarioLeavesNoStory() {
+    ChaosArea area = demoOfTwoBrokers(false);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      Refused refused = assertThrows(Refused.class, () -> await(killLeader(area)));
+      assertTrue(refused.getMessage().contains("chaos.enabled: true"), refused.getMessage());
+      assertEquals(Set.of(), stories(area));
+    }
+  }
+
+  @Test
+  void refusedFaultKeepsTheStoryOfAnotherFaultThatIsOnItsWay() {
+    ChaosArea area = area(Optional.empty(), true);
+    cluster.isSilent = true;
+    begin(area, "faults.begin", fault("fence", "broker-2"));
+    Await.until("the story has begun", () -> !stories(area).isEmpty());
+    cluster.isSilent = false;
+    assertThrows(Refused.class, () -> call(area, "faults.begin", fault("fence", "node-3")));
+    assertEquals(1, stories(area).size());
+  }
+
+  private Set<String> stories(ChaosArea area) {
+    ReportSource<?> source =
+        area.sources().stream()
+            .filter(each -> each.section().equals(StoriesShell.SECTION))
+            .findFirst()
+            .orElseThrow();
+    return RecordJson.of(onLoop(() -> source.read(new JsonObject()))).fieldNames();
+  }
+
+  /** Its controller is no process of the demo. */
+  private ChaosArea demoOfTwoBrokers(boolean allowed) {
+    cluster.nodes.clear();
+    cluster.node("broker-2", 2, Set.of(Role.BROKER), new JsonObject());
+    cluster.node("broker-3", 3, Set.of(Role.BROKER), new JsonObject());
+    cluster.node("controller-4", 4, Set.of(Role.CONTROLLER), new JsonObject());
+    return area(Optional.of(processes), allowed);
+  }
+
   @Test
   void aFaultOfThisNodeIsRealReportedAndUndone() throws Exception {
     ChaosArea area = area(Optional.empty(), true);

@@ -59,7 +59,8 @@ class StoryTest {
         records,
         OptionalDouble.of(p99),
         checked
-            ? Optional.of(new Check((long) records, lost, nowMs - lagMs, pendingMs, 0))
+            ? Optional.of(
+                new Check((long) records, lost, nowMs - lagMs, pendingMs, 0, Set.of("checker")))
             : Optional.empty(),
         damagedReplicas);
   }

@@ -70,8 +70,12 @@ final class SendRun {
               room.release(needed);
             },
             failure -> {
-              fail(place, failure);
-              open.decrementAndGet();
+              if (failure instanceof GofkaException.Unavailable away && away.outcomeUnknown()) {
+                complain(place, failure);
+              } else {
+                fail(place, failure);
+                open.decrementAndGet();
+              }
               room.release(needed);
             });
   }
@@ -79,6 +83,10 @@ final class SendRun {
   /** Counts a line of which no record could be made, or that was refused. */
   void fail(String place, Throwable cause) {
     failed.incrementAndGet();
+    complain(place, cause);
+  }
+
+  private void complain(String place, Throwable cause) {
     boolean away = cause instanceof GofkaException.Unavailable;
     // While the cluster is away, each line fails for the same reason: one complaint is enough.
     if (!away || !broken) {
@@ -114,7 +122,7 @@ final class SendRun {
     return failed.get();
   }
 
-  /** Records of which nobody knows yet whether they were stored. */
+  /** Records that may have been stored: their answers are due, or were lost. */
   long open() {
     return open.get();
   }

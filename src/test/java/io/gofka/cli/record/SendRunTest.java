@@ -71,11 +71,23 @@ class SendRunTest {
   }
 
   @Test
+  void recordThatMayBeStoredDoesNotCountAsNotSent() throws InterruptedException {
+    run.send("1", 10, RECORD);
+    run.send("2", 10, RECORD);
+    answers.get(0).fail(new GofkaException.Unavailable("no answer", null, true));
+    answers.get(1).fail(new GofkaException.Unavailable("no leader", null, false));
+    assertTrue(run.awaitAnswers(0));
+    assertEquals(List.of(0L, 1L, 1L), List.of(run.sent(), run.failed(), run.open()));
+    assertEquals(List.of("1 no answer"), complaints);
+    assertTrue(run.isBroken());
+  }
+
+  @Test
   void clusterThatIsAwayIsToldOnce() throws InterruptedException {
     for (int line = 1; line <= 3; line++) {
       run.send("" + line, 10, RECORD);
     }
-    answers.forEach(answer -> answer.fail(new GofkaException.Unavailable("away", null, true)));
+    answers.forEach(answer -> answer.fail(new GofkaException.Unavailable("away", null, false)));
     assertEquals(List.of("1 away"), complaints);
     assertEquals(3, run.failed());
     assertTrue(run.isBroken());

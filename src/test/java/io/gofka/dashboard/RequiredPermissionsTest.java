@@ -187,7 +187,7 @@ class RequiredPermissionsTest {
         nodes FIGURES, shared: DESCRIBE all
         now FIGURES, shared: DESCRIBE all
         partitions FIGURES, shared: DESCRIBE all
-        positions FIGURES, shared: DESCRIBE TOPIC t
+        positions FIGURES, personal: DESCRIBE TOPIC t
         raft FIGURES, shared: DESCRIBE all
         security FIGURES, personal: DESCRIBE CLUSTER kafka-cluster
         shell FIGURES, personal: nothing

@@ -131,16 +131,21 @@ public final class CallsShell {
   }
 
   private static Refused refusal(Call call, Throwable cause) {
+    boolean isCommand = call.access() == Access.COMMAND;
     if (cause instanceof TimeoutException) {
       return new Refused(
           Refused.Kind.NO_ANSWER,
           "There was no answer within "
               + TIMEOUT_MS / 1_000
-              + " s. Nobody knows whether this was done; look before you try again.");
+              + " s."
+              + (isCommand
+                  ? " Nobody knows whether this was done; look before you try again."
+                  : ""));
     }
     if (Failures.isBug(cause)) {
       LOG.error("The call {} failed because of a bug", call.name(), cause);
     }
-    return Failures.refusal(cause, "This was not done");
+    return Failures.refusal(
+        cause, isCommand ? "Nobody knows whether this was done," : "There is no answer");
   }
 }

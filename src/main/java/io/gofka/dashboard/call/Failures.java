@@ -66,8 +66,8 @@ public final class Failures {
   }
 
   /**
-   * The {@link #refusal} for a failure of the client, with its consequence before the reason. Bugs
-   * stay as they are, so that they are logged.
+   * The {@link #refusal} for a failure of the client while nothing was being changed, with its
+   * consequence before the reason. Bugs stay as they are, so that they are logged.
    *
    * @param undone a sentence about what did not happen
    */
@@ -82,17 +82,33 @@ public final class Failures {
       return cause;
     }
     Refused refused = refusal(toUser(cause), undone);
-    // Programs rely on status 409 for what the cluster refuses; the code tells the reason.
-    boolean isConflict =
-        refused.kind() == Refused.Kind.NOT_FOUND || refused.kind() == Refused.Kind.BAD_REQUEST;
+    Refused.Kind kind =
+        switch (refused.kind()) {
+          // Programs rely on status 409 for what the cluster refuses; the code tells the reason.
+          case NOT_FOUND, BAD_REQUEST -> Refused.Kind.CONFLICT;
+          case NO_ANSWER -> Refused.Kind.UNAVAILABLE;
+          default -> refused.kind();
+        };
+    String code =
+        refused.code().equals(Refused.Kind.NO_ANSWER.name()) ? kind.name() : refused.code();
+    return new Refused(kind, code, undone + " " + sentence(cause));
+  }
+
+  /** As {@link #explained}, for the failure of a request that changes something. */
+  public static Throwable ofChange(String undone, Throwable cause) {
+    if (!isOutcomeUnknown(cause)) {
+      return explained(undone, cause);
+    }
     return new Refused(
-        isConflict ? Refused.Kind.CONFLICT : refused.kind(),
-        refused.code(),
-        refused.kind() == Refused.Kind.NO_ANSWER
-            ? "Nobody knows whether this was done. "
-                + sentence(cause)
-                + " Look before you repeat it."
-            : undone + " " + sentence(cause));
+        Refused.Kind.NO_ANSWER,
+        refusal(toUser(cause), undone).code(),
+        "Nobody knows whether this was done. " + sentence(cause) + " Look before you repeat it.");
+  }
+
+  /** Whether a request of the client may have been carried out although it has failed so. */
+  public static boolean isOutcomeUnknown(Throwable cause) {
+    return toUser(cause) instanceof GofkaException.Unavailable unavailable
+        && unavailable.outcomeUnknown();
   }
 
   /** The message of a failure, with a capital letter and a full stop. */

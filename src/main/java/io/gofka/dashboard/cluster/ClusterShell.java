@@ -10,6 +10,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.Role;
+import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
@@ -380,22 +381,28 @@ public final class ClusterShell implements Cluster {
     return links
         .call(nodeId, address, call, request.toBuffer(), CALL_TIMEOUT_MS)
         .map(ReceivedJson::object)
-        .recover(cause -> Future.failedFuture(refused(nodeId, cause)));
+        .recover(cause -> Future.failedFuture(refused(nodeId, call, cause)));
   }
 
-  private static Refused refused(String nodeId, Throwable cause) {
+  private Refused refused(String nodeId, String call, Throwable cause) {
     if (cause instanceof ApiException refusal) {
       return switch (refusal.errorCode()) {
         case BROKER_NOT_AVAILABLE ->
             new Refused("Nothing was done: " + nodeId + " is not running.");
         case REQUEST_TIMED_OUT ->
-            new Refused(
-                nodeId + " has not answered (" + refusal.getMessage() + "). It may have done it.");
+            unanswered(call, nodeId + " has not answered (" + refusal.getMessage() + ").");
         case UNSUPPORTED_VERSION, COORDINATOR_NOT_AVAILABLE ->
             new Refused("Nothing was done: " + nodeId + " " + refusal.getMessage() + ".");
         default -> new Refused(refusal.getMessage());
       };
     }
     return new Refused("Nothing was done: " + nodeId + " can't be reached.");
+  }
+
+  private Refused unanswered(String call, String why) {
+    String code = ErrorCode.REQUEST_TIMED_OUT.name();
+    return calls.containsKey(call) && calls.get(call).access() == Access.COMMAND
+        ? new Refused(Refused.Kind.NO_ANSWER, code, why + " It may have done it.")
+        : new Refused(Refused.Kind.CONFLICT, code, why);
   }
 }

@@ -30,6 +30,12 @@ public final class ProxyCodes {
     };
   }
 
+  /** A request without an answer in time may have handed its records to the client. */
+  public static String message(Refused refused) {
+    return refused.getMessage()
+        + (refused.kind() == Refused.Kind.NO_ANSWER ? " The records may have been written." : "");
+  }
+
   public static int status(int code) {
     return code < 1_000 ? code : code / 100;
   }

@@ -1,6 +1,8 @@
 package io.gofka.dashboard.registry;
 
 import io.gofka.cluster.rpc.report.ReportFrame;
+import io.gofka.common.ErrorCode;
+import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.schema.Registry;
@@ -16,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
  */
 final class BrokerTransport implements Transport {
   private static final int TOO_LARGE = 413;
+
+  /** Every other POST only looks a schema up, or checks it. */
+  private static final Pattern REGISTER = Pattern.compile("/subjects/[^/?]+/versions(\\?.*)?");
 
   private final Supplier<Future<? extends Cluster>> clusters;
 
@@ -39,7 +45,14 @@ final class BrokerTransport implements Transport {
     long attempts = method.equals(HttpMethod.DELETE) ? 1 : Long.MAX_VALUE;
     return clusters
         .get()
-        .compose(cluster -> ask(cluster, brokers(cluster, attempts), request, "No broker runs."))
+        .compose(
+            cluster ->
+                ask(
+                    cluster,
+                    brokers(cluster, attempts),
+                    request,
+                    isChange(method, uri),
+                    unreachable("No broker runs.")))
         .map(
             reply -> {
               if (reply.getValue("error_code") instanceof Integer code) {
@@ -57,15 +70,48 @@ final class BrokerTransport implements Transport {
         .toList();
   }
 
+  private static boolean isChange(HttpMethod method, String uri) {
+    return method.equals(HttpMethod.POST)
+        ? REGISTER.matcher(uri).matches()
+        : !method.equals(HttpMethod.GET);
+  }
+
+  /**
+   * @param refusal for the case that none of these brokers answers
+   */
   private static Future<JsonObject> ask(
-      Cluster cluster, List<String> brokers, JsonObject request, String lastFailure) {
+      Cluster cluster,
+      List<String> brokers,
+      JsonObject request,
+      boolean isChange,
+      RegistryException refusal) {
     if (brokers.isEmpty()) {
-      return Future.failedFuture(new RegistryException(RegistryException.UNREACHABLE, lastFailure));
+      return Future.failedFuture(refusal);
     }
+    List<String> others = brokers.subList(1, brokers.size());
     return cluster
         .ask(brokers.get(0), Registries.PASSED_CALL, request)
-        .recover(
-            cause -> ask(cluster, brokers.subList(1, brokers.size()), request, cause.getMessage()));
+        .recover(cause -> ask(cluster, others, request, isChange, after(refusal, cause, isChange)));
+  }
+
+  /** A later broker's failure says nothing about a change that an earlier broker has got. */
+  private static RegistryException after(
+      RegistryException earlier, Throwable cause, boolean isChange) {
+    if (earlier.code() == RegistryException.TIMED_OUT) {
+      return earlier;
+    }
+    return isChange
+            && cause instanceof Refused refused
+            && refused.code().equals(ErrorCode.REQUEST_TIMED_OUT.name())
+        ? new RegistryException(
+            RegistryException.TIMED_OUT,
+            cause.getMessage()
+                + " It is unknown whether the change was made. Check that before you try again.")
+        : unreachable(cause.getMessage());
+  }
+
+  private static RegistryException unreachable(String why) {
+    return new RegistryException(RegistryException.UNREACHABLE, why);
   }
 
   /** The broker's side. */

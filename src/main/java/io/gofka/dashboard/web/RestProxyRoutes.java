@@ -122,7 +122,7 @@ record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) 
     end(
         context,
         ProxyCodes.status(code),
-        JsonObject.of("error_code", code, "message", cause.getMessage()));
+        JsonObject.of("error_code", code, "message", ProxyCodes.message(cause)));
   }
 
   private static void end(RoutingContext context, int status, JsonObject body) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ClientAnswersTest {
   private static Throwable failure(Throwable cause) {
     return new ClientAnswers(caller -> Future.failedFuture(cause))
-        .ask(null, "Nothing was deleted.", kafka -> kafka.admin().topics())
+        .change(null, "Nothing was deleted.", kafka -> kafka.admin().topics())
         .cause();
   }
 
@@ -33,6 +33,19 @@ class ClientAnswersTest {
     assertEquals(
         "504 REQUEST_TIMED_OUT" + text,
         answer(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "too late")));
+  }
+
+  @Test
+  void questionWithoutAnAnswerHasChangedNothing() {
+    var late = new GofkaException.Unavailable("too late", null, true);
+    Refused refused =
+        (Refused)
+            new ClientAnswers(caller -> Future.failedFuture(late))
+                .ask(null, "It can't be shown.", kafka -> kafka.admin().topics())
+                .cause();
+    assertEquals(
+        "503 UNAVAILABLE It can't be shown. Too late.",
+        refused.kind().status() + " " + refused.code() + " " + refused.getMessage());
   }
 
   @Test

@@ -62,6 +62,7 @@ class ClusterShellTest {
     private final AtomicInteger rests = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
     private volatile boolean killed;
+    private volatile boolean answersNoCalls;
     private volatile JsonObject interest = new JsonObject();
 
     /** What it reports instead of JSON; null for the truth. */
@@ -109,7 +110,9 @@ class ClusterShellTest {
     @Override
     public Future<Buffer> call(
         String nodeId, HostPort address, String name, Buffer request, long timeoutMs) {
-      return other().shell.answer(new PassedCall(name, request));
+      return other().answersNoCalls
+          ? Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "late"))
+          : other().shell.answer(new PassedCall(name, request));
     }
 
     @Override
@@ -196,10 +199,20 @@ class ClusterShellTest {
             "Says it again.",
             List.of(Field.required("text", Field.Type.TEXT, "What to say.")),
             asked -> Future.succeededFuture(new JsonObject().put("said", asked.text("text"))));
+    Call command =
+        new Call(
+            "command",
+            "POST",
+            "/command",
+            Access.COMMAND,
+            Permission.DESCRIBE_ALL,
+            "Changes something.",
+            List.of(),
+            asked -> Future.succeededFuture(new JsonObject()));
     for (Node node : List.of(one, two)) {
       on(
           () -> {
-            node.shell.start(List.of(node), List.of(echo));
+            node.shell.start(List.of(node), List.of(echo, command));
             return Future.succeededFuture();
           });
     }
@@ -261,6 +274,21 @@ class ClusterShellTest {
         "There is no node gofka-9 in this cluster.",
         assertThrows(Refused.class, () -> on(() -> one.shell.ask("gofka-9", "echo", hello)))
             .getMessage());
+  }
+
+  @Test
+  void onlyACommandWithoutAnAnswerHasAnUnknownOutcome() {
+    two.answersNoCalls = true;
+    assertEquals(
+        "NO_ANSWER gofka-2 has not answered (late). It may have done it.", refusalOf("command"));
+    assertEquals("CONFLICT gofka-2 has not answered (late).", refusalOf("echo"));
+  }
+
+  private String refusalOf(String call) {
+    Refused refused =
+        assertThrows(
+            Refused.class, () -> on(() -> one.shell.ask("gofka-2", call, new JsonObject())));
+    return refused.kind() + " " + refused.getMessage();
   }
 
   @Test

@@ -30,6 +30,9 @@ public final class TestCluster implements Cluster {
   /** What {@link #ask} answers, by the call's name. */
   public final Map<String, JsonObject> answers = new HashMap<>();
 
+  /** With what {@link #ask} fails, by the node's name. */
+  public final Map<String, Refused> refusals = new HashMap<>();
+
   /** Whether {@link #ask} never gets an answer. */
   public boolean isSilent;
 
@@ -120,6 +123,9 @@ public final class TestCluster implements Cluster {
     asked.add(nodeId + " " + call + " " + request.encode());
     if (isSilent) {
       return Future.future(never -> {});
+    }
+    if (refusals.containsKey(nodeId)) {
+      return Future.failedFuture(refusals.get(nodeId));
     }
     JsonObject answer = answers.get(call);
     return answer == null

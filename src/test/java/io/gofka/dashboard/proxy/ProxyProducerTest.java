@@ -26,6 +26,14 @@ class ProxyProducerTest {
   private final Vertx vertx = TestVertx.forTest();
 
   @Test
+  void onlyARequestWithoutAnAnswerMayHaveBeenWritten() {
+    assertEquals(
+        "Late. The records may have been written.",
+        ProxyCodes.message(new Refused(Refused.Kind.NO_ANSWER, "Late.")));
+    assertEquals("No leader.", ProxyCodes.message(Refused.unavailable("No leader.")));
+  }
+
+  @Test
   void partitionWithoutALeaderRefusesTheRequestBeforeTheClientIsUsed() {
     var led = new PartitionImage(List.of(1), List.of(1), 1, 0, 0);
     var offline = new PartitionImage(List.of(2), List.of(2), PartitionImage.NO_LEADER, 0, 0);

@@ -43,7 +43,7 @@ class HttpApiPageTest {
       - **Login.** A [secured cluster](security.md#the-dashboard) takes Basic authentication or a bearer token, and checks the user's [ACLs](security.md#what-a-user-may-see-and-do).
       - **Answers** are JSON objects. A field is missing if it is unknown or doesn't apply. Times are milliseconds since 1970.
       - **Errors** have a status from 400 on, and the body `{"error":{"code":…,"message":…}}`. The code is a Kafka error or the API's
-        own, such as `CONFLICT`. After status 504, the outcome of a command is unknown. Status 503 names
+        own, such as `CONFLICT`. After status 504, a command may have been done, wholly or in part. Status 503 names
         [the part of the cluster that is missing](command-line.md#when-a-part-of-the-cluster-is-missing).
       - **[Views](#views)** return what a page of the dashboard shows. The first view after a pause takes 1.5 s, until all nodes have reported.
       """;

@@ -60,7 +60,10 @@ public final class ReportLinks {
     return link(nodeId, address).report(known, interests);
   }
 
-  /** Passes a call to a node. The same errors as {@link #report}. */
+  /**
+   * Passes a call to a node. The same errors as {@link #report}, but REQUEST_TIMED_OUT only when
+   * the call was sent; COORDINATOR_NOT_AVAILABLE when it could not be sent.
+   */
   public Future<Buffer> call(
       String nodeId, HostPort address, String name, Buffer request, long timeoutMs) {
     DashboardCall form =
@@ -71,13 +74,23 @@ public final class ReportLinks {
             connection ->
                 requireReports(connection)
                     .compose(known -> connection.call(NodeMethods.DASHBOARD, form, timeoutMs)),
-            ReportLinks::unreachable)
+            ReportLinks::unsent)
         .compose(
             reply ->
                 reply.hasRefusal()
                     ? Future.failedFuture(Refusals.read(reply.getRefusal()))
                     : Future.succeededFuture(ReportServer.buffer(reply.getAnswer())),
-            ReportLinks::unreachable);
+            cause -> cause instanceof NodeConnection.NotSent ? unsent(cause) : unreachable(cause));
+  }
+
+  private static <T> Future<T> unsent(Throwable cause) {
+    return ReportLinks.<T>unreachable(cause)
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    ((ApiException) failure).errorCode() == ErrorCode.REQUEST_TIMED_OUT
+                        ? new ApiException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "can't be reached")
+                        : failure));
   }
 
   /** Closes the connection to a node; what is unanswered fails. */

@@ -127,14 +127,10 @@ final class GroupCommands {
     String group = wanted.text("group");
     String member = wanted.text("member");
     return client
-        .ask(
+        .carryOut(
             wanted.caller(),
             "The member was not removed.",
-            gofka ->
-                Tools.of(gofka)
-                    .groups()
-                    .planRemoveMember(group, member)
-                    .flatMap(plan -> plan.apply()))
+            gofka -> Tools.of(gofka).groups().planRemoveMember(group, member))
         .map(done -> new Removed(group, member));
   }
 
@@ -142,10 +138,7 @@ final class GroupCommands {
     String group = wanted.text("group");
     String undone = group + " was not deleted.";
     return client
-        .ask(
-            wanted.caller(),
-            undone,
-            gofka -> gofka.admin().planDeleteGroup(group).flatMap(plan -> plan.apply()))
+        .carryOut(wanted.caller(), undone, gofka -> gofka.admin().planDeleteGroup(group))
         .map(done -> new Changed(group));
   }
 
@@ -153,10 +146,10 @@ final class GroupCommands {
     String group = wanted.text("group");
     String topic = wanted.text("topic");
     return client
-        .ask(
+        .carryOut(
             wanted.caller(),
             "The positions of " + group + " in " + topic + " were not deleted.",
-            gofka -> gofka.admin().planDeleteOffsets(group, topic).flatMap(plan -> plan.apply()))
+            gofka -> gofka.admin().planDeleteOffsets(group, topic))
         .map(done -> new Forgotten(group, topic));
   }
 }

@@ -334,22 +334,23 @@ final class GroupMoves {
             plans -> {
               List<Boolean> done = new ArrayList<>();
               return each(plans, plan -> Gofka.toFuture(plan.apply()).map(moved -> true), done)
-                  .recover(cause -> Future.failedFuture(partly(done.size(), plans.size(), cause)));
+                  .recover(
+                      cause ->
+                          Future.failedFuture(partly(undone, done.size(), plans.size(), cause)));
             })
         .map(done -> new Changed(group))
         .recover(cause -> Future.failedFuture(Failures.explained(undone, cause)));
   }
 
-  private static Throwable partly(int done, int all, Throwable cause) {
-    return done == 0
-        ? cause
-        : new Refused(
-            "Only "
-                + done
-                + " of "
-                + all
-                + " parts were moved. "
-                + cause.getMessage()
-                + ". Look where the group stands before you repeat it.");
+  private static Throwable partly(String undone, int done, int all, Throwable cause) {
+    if (done == 0 || Failures.isBug(cause)) {
+      return Failures.ofChange(undone, cause);
+    }
+    boolean isUnknown = Failures.isOutcomeUnknown(cause);
+    return new Refused(
+        isUnknown ? Refused.Kind.NO_ANSWER : Refused.Kind.CONFLICT,
+        "Only %s of %s parts were moved%s. %s Look where the group stands before you repeat it."
+            .formatted(
+                done, all, isUnknown ? ", and perhaps one more" : "", Failures.sentence(cause)));
   }
 }

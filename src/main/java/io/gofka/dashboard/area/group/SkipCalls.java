@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.client.Gofka;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.call.Access;
@@ -20,7 +21,11 @@ import java.util.function.Function;
 
 /** Lets a group skip a record. */
 final class SkipCalls {
-  private record Skip(@Meaning("What the group skips, in words.") String plan) {}
+  private record Skip(@Meaning("What the group skips, in words.") String plan) {
+    static Skip of(PlannedReset plan) {
+      return new Skip(plan + ".");
+    }
+  }
 
   private final ClientAnswers client;
 
@@ -61,22 +66,18 @@ final class SkipCalls {
   }
 
   private Future<Skip> preview(Arguments wanted) {
-    return plan(wanted, "The record can’t be skipped.", plan -> Uni.createFrom().voidItem());
+    String undone = "The record can’t be skipped.";
+    return client.ask(wanted.caller(), undone, planning(wanted, undone)).map(Skip::of);
   }
 
   private Future<Skip> skip(Arguments wanted) {
-    return plan(wanted, "The record was not skipped.", PlannedReset::apply);
+    String undone = "The record was not skipped.";
+    return client.carryOut(wanted.caller(), undone, planning(wanted, undone)).map(Skip::of);
   }
 
-  private Future<Skip> plan(
-      Arguments wanted, String undone, Function<PlannedReset, Uni<?>> action) {
+  private static Function<Gofka, Uni<PlannedReset>> planning(Arguments wanted, String undone) {
     SkipTarget target = target(wanted, undone);
-    return client
-        .ask(
-            wanted.caller(),
-            undone,
-            gofka -> new LagAdmin(gofka).planSkip(wanted.text("group"), target).call(action))
-        .map(plan -> new Skip(plan + "."));
+    return gofka -> new LagAdmin(gofka).planSkip(wanted.text("group"), target);
   }
 
   private static SkipTarget target(Arguments wanted, String undone) {

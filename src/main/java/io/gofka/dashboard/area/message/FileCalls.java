@@ -16,7 +16,6 @@ import io.gofka.tools.input.InputCheck;
 import io.gofka.tools.input.LineSchemas;
 import io.gofka.tools.input.TopicRules;
 import io.gofka.tools.inspect.SchemaEncoder;
-import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Checks and sends a file in pieces. The page has all pieces checked before it sends the first
@@ -124,40 +122,8 @@ record FileCalls(DashboardContext context, WriteChecks checks, TopicSchemas sche
           UNSENT
               + " They are too many for one request. Set line to 1, and send each answer's rest in the next request.");
     }
-    List<ReadPiece.Placed> rows = piece.records();
-    var confirmed = new AtomicInteger();
-    return context
-        .client()
-        .apply(asked.caller())
-        .compose(
-            client ->
-                ClientAnswers.limited(
-                        client,
-                        client
-                            .sendAll(
-                                Multi.createFrom().iterable(rows).map(ReadPiece.Placed::record))
-                            .invoke(sent -> confirmed.incrementAndGet())
-                            .onItem()
-                            .ignoreAsUni())
-                    .recover(
-                        cause ->
-                            confirmed.get() == rows.size()
-                                ? Future.succeededFuture()
-                                : Future.failedFuture(
-                                    stopped(rows.subList(confirmed.get(), rows.size()), cause))));
-  }
-
-  /** Records travel side by side, so rows after the failed row may have been written. */
-  private static Throwable stopped(List<ReadPiece.Placed> open, Throwable cause) {
-    return Failures.isBug(cause)
-        ? cause
-        : new Refused(
-            Refused.Kind.NO_ANSWER,
-            "Sending stopped at %s. Rows from there to %s may have been written; look before you repeat them. The cause: %s"
-                .formatted(
-                    open.get(0).place(),
-                    open.get(open.size() - 1).place(),
-                    Failures.refusal(cause, UNSENT).getMessage()));
+    return Sending.all(context, asked.caller(), piece.records(), UNSENT, ClientAnswers.LIMIT)
+        .mapEmpty();
   }
 
   private static void refuse(String why) {

@@ -61,7 +61,7 @@ public final class MessageArea implements Area {
             .withRecords(),
         ViewType.personal("tail", Permission.onTopic(Operation.READ), ViewType.FAST_MS, this::tail)
             .withRecords(),
-        ViewType.shared(
+        ViewType.personal(
             "positions",
             Permission.onTopic(Operation.DESCRIBE),
             ViewType.SLOW_MS,
@@ -120,7 +120,7 @@ public final class MessageArea implements Area {
             List.of(schemas.choices().call()),
             new FileCalls(context, checks, schemas).calls(),
             questions.calls(),
-            new RecordCommands(client, checks, questions, schemas).calls(),
+            new RecordCommands(checks, questions, schemas).calls(),
             new DeadLetterCalls(context.client(), steps, checks).calls())
         .flatMap(List::stream)
         .toList();

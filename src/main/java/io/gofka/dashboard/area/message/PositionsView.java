@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.Query;
@@ -10,18 +11,20 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
 /**
- * How far the groups have read one partition: {@code {groups: {name: offset}}}, each with the
- * offset of the next record that it reads.
+ * How far the groups that the caller may describe have read one partition: {@code {groups: {name:
+ * offset}}}, each with the offset of the next record that it reads.
  */
 final class PositionsView implements View {
   private static final int MAX_GROUPS = 50;
 
   private final Cluster cluster;
+  private final Caller caller;
   private final String topic;
   private final int partition;
 
   PositionsView(Cluster cluster, Query query) {
     this.cluster = cluster;
+    this.caller = query.caller();
     this.topic = query.requiredText("topic");
     this.partition = (int) query.number("p", 0, 0, Integer.MAX_VALUE);
   }
@@ -34,7 +37,7 @@ final class PositionsView implements View {
           .forEach(
               (group, report) -> {
                 Position position = report.positions().getOrDefault(topic, Map.of()).get(partition);
-                if (position != null && found.size() < MAX_GROUPS) {
+                if (position != null && found.size() < MAX_GROUPS && caller.seesGroup(group)) {
                   found.put(group, position.offset());
                 }
               });

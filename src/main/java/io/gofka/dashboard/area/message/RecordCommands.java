@@ -1,21 +1,17 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.NewRecord;
-import io.gofka.client.SentRecord;
 import io.gofka.common.Clock;
+import io.gofka.dashboard.area.message.ReadPiece.Placed;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
-import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.tools.inspect.SchemaEncoder;
-import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -30,15 +26,12 @@ final class RecordCommands {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String UNDONE = WrittenRecord.UNDONE;
 
-  private final ClientAnswers client;
   private final WriteChecks checks;
   private final RecordQuestions stored;
   private final TopicSchemas schemas;
 
-  RecordCommands(
-      ClientAnswers client, WriteChecks checks, RecordQuestions stored, TopicSchemas schemas) {
+  RecordCommands(WriteChecks checks, RecordQuestions stored, TopicSchemas schemas) {
     this.schemas = schemas;
-    this.client = client;
     this.checks = checks;
     this.stored = stored;
   }
@@ -146,16 +139,18 @@ final class RecordCommands {
                     .executeBlocking(
                         () ->
                             LongStream.range(first, first + times)
-                                .mapToObj(written::numbered)
+                                .mapToObj(
+                                    number ->
+                                        new Placed("record " + number, written.numbered(number)))
                                 .toList(),
                         false))
         .compose(records -> send(wanted, records));
   }
 
-  private Future<JsonObject> send(Arguments wanted, List<NewRecord> records) {
+  private Future<JsonObject> send(Arguments wanted, List<Placed> records) {
     long begunAtMs = Clock.SYSTEM.timestampMs();
-    return client
-        .ask(wanted.caller(), UNDONE, gofka -> sendAll(gofka, records))
+    return Sending.all(schemas.context(), wanted.caller(), records, UNDONE, PATIENCE)
+        .map(sent -> sent.get(sent.size() - 1))
         .map(
             last ->
                 new JsonObject()
@@ -164,20 +159,5 @@ final class RecordCommands {
                     .put("offset", last.offset())
                     .put("sent", records.size())
                     .put("ms", Clock.SYSTEM.timestampMs() - begunAtMs));
-  }
-
-  private static io.smallrye.mutiny.Uni<SentRecord> sendAll(Gofka gofka, List<NewRecord> records) {
-    return gofka
-        .sendAll(Multi.createFrom().iterable(records))
-        .collect()
-        .last()
-        .ifNoItem()
-        .after(PATIENCE)
-        .failWith(
-            () ->
-                new Refused(
-                    "The cluster has not confirmed this for "
-                        + PATIENCE.toSeconds()
-                        + " s. It can still be written within two minutes."));
   }
 }

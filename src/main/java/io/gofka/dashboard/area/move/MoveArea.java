@@ -331,10 +331,11 @@ public final class MoveArea implements Area {
   private Future<JsonObject> cancelAll(Arguments wanted) {
     boolean endsRun = run.filter(RunShell::isActive).isPresent();
     run.ifPresent(RunShell::stop);
-    return ask(
+    return client
+        .change(
             wanted.caller(),
             "Moves or throttles remain.",
-            tools -> Cancellation.ofAll(tools, endsRun))
+            gofka -> Cancellation.ofAll(Tools.of(gofka), endsRun))
         .map(RecordJson::of);
   }
 

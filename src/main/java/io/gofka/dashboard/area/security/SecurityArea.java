@@ -168,7 +168,7 @@ public final class SecurityArea implements Area {
 
   private Future<JsonObject> removeUser(Arguments asked) {
     return client
-        .ask(
+        .change(
             asked.caller(),
             "No user was removed.",
             gofka -> Tools.of(gofka).users().remove(asked.text("user")))
@@ -196,7 +196,7 @@ public final class SecurityArea implements Area {
   private Future<JsonObject> change(
       Arguments asked, String undone, Function<Tools, Uni<Void>> command) {
     return client
-        .ask(asked.caller(), undone, gofka -> command.apply(Tools.of(gofka)))
+        .change(asked.caller(), undone, gofka -> command.apply(Tools.of(gofka)))
         .map(done -> new JsonObject());
   }
 

@@ -51,7 +51,7 @@ public final class SettingChanges {
     Change change = Change.of(wanted, keys, undone);
     // In one request: a topic that has only half of its new settings could delete records.
     return client
-        .ask(
+        .change(
             wanted.caller(),
             undone,
             gofka -> Tools.of(gofka).settings().alter(resource, change.set(), change.reset()))

@@ -108,7 +108,7 @@ final class TopicCommands {
               + (brokers == 1 ? "is 1 broker." : "are " + brokers + " brokers."));
     }
     return client
-        .ask(
+        .change(
             wanted.caller(),
             undone,
             gofka ->
@@ -150,10 +150,10 @@ final class TopicCommands {
   private Future<JsonObject> delete(Arguments wanted) {
     String name = known(wanted, "deleted");
     return client
-        .ask(
+        .carryOut(
             wanted.caller(),
             name + " was not deleted.",
-            gofka -> gofka.admin().planDeleteTopic(name).flatMap(plan -> plan.apply()))
+            gofka -> gofka.admin().planDeleteTopic(name))
         .map(done -> new JsonObject().put("topic", name));
   }
 
@@ -171,7 +171,7 @@ final class TopicCommands {
               + ".");
     }
     return client
-        .ask(
+        .change(
             wanted.caller(),
             name + " got no new partitions.",
             gofka -> gofka.admin().ensurePartitions(name, (int) partitions))
@@ -184,14 +184,10 @@ final class TopicCommands {
       throw new Refused(name + " was not emptied. It is mirrored, and read-only until promoted.");
     }
     return client
-        .ask(
+        .carryOut(
             wanted.caller(),
             name + " was not emptied.",
-            gofka ->
-                gofka
-                    .admin()
-                    .planDeleteRecords(name, Position.latest())
-                    .flatMap(plan -> plan.apply()))
+            gofka -> gofka.admin().planDeleteRecords(name, Position.latest()))
         .map(done -> new JsonObject().put("topic", name));
   }
 

@@ -3,7 +3,6 @@ package io.gofka.dashboard.area.transaction;
 import io.gofka.client.Admin;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.State;
-import io.gofka.client.Plan;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
@@ -29,6 +28,8 @@ import java.util.function.Predicate;
 
 /** Open transactions, and ending one. */
 public final class TransactionArea implements Area {
+  private static final String UNDONE = "The transaction was not ended.";
+
   private final DashboardContext context;
   private final OpenTransactions transactions;
   private final ClientAnswers client;
@@ -99,7 +100,13 @@ public final class TransactionArea implements Area {
                 ? isCoordinated(open) && open.transactionalId().equals(id) && began(open, beganMs)
                 : !isCoordinated(open) && open.producerId() == producerId.getAsLong();
     return client
-        .ask(asked.caller(), "The transaction was not ended.", gofka -> end(gofka.admin(), meant))
+        .ask(asked.caller(), UNDONE, gofka -> find(gofka.admin(), meant))
+        .compose(
+            open ->
+                client
+                    .carryOut(
+                        asked.caller(), UNDONE, gofka -> gofka.admin().planEndTransaction(open))
+                    .map(open))
         .map(
             ended ->
                 new JsonObject()
@@ -107,7 +114,7 @@ public final class TransactionArea implements Area {
                     .put("partitions", ended.partitions().size()));
   }
 
-  private static Uni<OpenTransaction> end(Admin admin, Predicate<OpenTransaction> meant) {
+  private static Uni<OpenTransaction> find(Admin admin, Predicate<OpenTransaction> meant) {
     return admin
         .transactions()
         .map(
@@ -115,9 +122,7 @@ public final class TransactionArea implements Area {
                 all.stream()
                     .filter(meant)
                     .findFirst()
-                    .orElseThrow(
-                        () -> Refused.notFound("The transaction was not ended. It is not open.")))
-        .call(open -> admin.planEndTransaction(open).flatMap(Plan::apply));
+                    .orElseThrow(() -> Refused.notFound(UNDONE + " It is not open.")));
   }
 
   private static boolean isCoordinated(OpenTransaction open) {

@@ -13,6 +13,8 @@ import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +121,26 @@ class ReportLinksTest {
     assertEquals(ErrorCode.BROKER_NOT_AVAILABLE, gone.errorCode());
     assertEquals("its process has ended", gone.getMessage());
     reporting = new TalkingNode("reporting", "one"); // For the end of the test.
+  }
+
+  @Test
+  void callThatGetsNoConnectionHasNoUnknownOutcome() {
+    NetServer closing =
+        looking.call(
+            () ->
+                looking
+                    .vertx
+                    .createNetServer()
+                    .connectHandler(NetSocket::close)
+                    .listen(0, "127.0.0.1"));
+    HostPort address = new HostPort("127.0.0.1", closing.actualPort());
+    ApiException refused =
+        assertThrows(
+            ApiException.class,
+            () ->
+                looking.call(() -> links.call("closing", address, "echo", NOTHING, Hang.NEVER_MS)));
+    assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, refused.errorCode());
+    assertEquals("can't be reached", refused.getMessage());
   }
 
   @Test

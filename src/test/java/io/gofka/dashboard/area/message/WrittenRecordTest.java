@@ -25,7 +25,7 @@ class WrittenRecordTest {
           new byte[] {-1, 0}, null, new Header("a", new byte[] {-2}), new Header("a", null));
 
   private static WrittenRecord written(JsonObject fields) {
-    var call = new RecordCommands(null, null, null, null).calls().get(0);
+    var call = new RecordCommands(null, null, null).calls().get(0);
     return new WrittenRecord(
         Arguments.of(call.fields(), fields.put("topic", "orders")),
         Optional.of(STORED).filter(stored -> fields.containsKey("source")),

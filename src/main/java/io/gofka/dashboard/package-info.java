@@ -29,6 +29,12 @@
  * {@code Meaning}; the resource {@code web/answers.txt} describes the answers of views, and of
  * calls that build JSON trees. A new area is listed in {@code Areas}.
  *
+ * <p>The reports of nodes have all names. A view that needs less than {@code DESCRIBE_ALL} and
+ * shows names from them must be {@code personal}, and leave out what its caller may not describe.
+ * {@code HiddenNamesTest} finds each call and view by itself, and checks that. A call reaches the
+ * cluster through {@code ClientAnswers}: with {@code ask} for a question, and with {@code change}
+ * for a request whose outcome is unknown after a timeout.
+ *
  * <p>The page itself is in the folder {@code webroot} at the top of the repository; {@code
  * js/app.js} lists its pages. They use calls and views by name, with {@code call} and {@code watch}
  * of {@code js/feed.js}.

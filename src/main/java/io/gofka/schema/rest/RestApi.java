@@ -126,6 +126,11 @@ public final class RestApi {
     return new Route(parts.get(0), parts.subList(1, parts.size()), answer);
   }
 
+  /** Each route as method and path, such as {@code GET /config/*}; a star is any one part. */
+  public static List<String> routes() {
+    return ROUTES.stream().map(it -> it.method() + " /" + String.join("/", it.path())).toList();
+  }
+
   /**
    * Completes with a JSON value, a {@link Stream} of them for a list, or a String that is sent as
    * it is.

@@ -65,6 +65,18 @@ public final class SecuredNode implements AutoCloseable {
     return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
   }
 
+  /** A request to any path, with Basic authentication. The body is sent as it is. */
+  HttpResponse<String> sendAs(String user, String method, String path, String type, String body) {
+    HttpRequest request =
+        HttpRequest.newBuilder(page().resolve(path))
+            .timeout(LIMIT)
+            .header("Content-Type", type)
+            .header("Authorization", basic(user, user + user))
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+  }
+
   static String basic(String user, String password) {
     return "Basic " + Base64.getEncoder().encodeToString((user + ':' + password).getBytes(UTF_8));
   }

@@ -24,6 +24,8 @@ public enum HeapShare {
   COORDINATOR(4),
   /** What the schema registry accepts; it loads twice as much. */
   SCHEMAS(8),
+  /** HTTP requests and answers under way. */
+  HTTP(4),
 
   /** The stories of the groups' rebalances. */
   STORIES(16),

@@ -4,6 +4,7 @@ import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.area.figures.TrafficHistoryShell;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.dashboard.call.Permissions;
@@ -42,6 +43,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private final TrafficHistoryShell traffic;
   private final Bus bus;
   private final LogShards shards;
+  private final Admission admission;
   private final DashboardSettings settings;
   private final Supplier<Extension> extension;
   private final ClusterMemory memory = new ClusterMemory();
@@ -57,12 +59,14 @@ public final class Dashboard implements Handler<HttpServerRequest> {
 
   /**
    * @param shards the log shards of this node
+   * @param admission guards the servers whose requests the dashboard gets
    * @param extension is asked when the dashboard loads, so that a node's start loads none of it
    */
   public Dashboard(
       Vertx vertx,
       Bus bus,
       LogShards shards,
+      Admission admission,
       DashboardSettings settings,
       PageSecurity security,
       RegistrySettings registrySettings,
@@ -72,6 +76,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     this.vertx = vertx;
     this.bus = bus;
     this.shards = shards;
+    this.admission = admission;
     this.settings = settings;
     this.extension = extension;
     this.traffic = new TrafficHistoryShell(vertx, bus);
@@ -131,14 +136,10 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     }
     if (page == null) {
       // In this order, the event loop serves others between making the shell and its routes.
-      page = load().compose(shell -> classes(BRIDGE_CLASS).map(done -> shell.router()));
+      page = load().compose(shell -> classes(BRIDGE_CLASS).map(done -> shell.router(admission)));
     }
-    request.pause();
     page.onComplete(
-        dashboard -> {
-          request.resume();
-          dashboard.handle(request);
-        },
+        dashboard -> dashboard.handle(request),
         cause -> request.response().setStatusCode(503).end("the dashboard did not start\n"));
   }
 
@@ -162,12 +163,10 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   /** The first request loads the routes of the schema registry, but not the dashboard. */
   public void handleForRegistry(HttpServerRequest request, String root) {
     String query = request.query() == null ? "" : "?" + request.query();
-    request.pause();
     registryRoutes()
         .onComplete(
             routes -> routes.answer(request, request.path().substring(root.length()) + query),
-            cause ->
-                request.resume().response().setStatusCode(503).end("the registry did not start\n"));
+            cause -> request.response().setStatusCode(503).end("the registry did not start\n"));
   }
 
   /**
@@ -228,7 +227,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
               .map(
                   done ->
                       new RegistryRoutes(
-                          vertx, settings.hosts(), logins(), registries()::forRestApi));
+                          vertx, admission, settings.hosts(), logins(), registries()));
     }
     return registryRoutes;
   }

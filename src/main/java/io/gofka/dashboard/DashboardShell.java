@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.OwnLagsShell;
 import io.gofka.dashboard.call.Call;
@@ -102,16 +103,17 @@ final class DashboardShell {
   }
 
   /** What answers the requests of browsers. */
-  Router router() {
+  Router router(Admission admission) {
     List<ViewType> views = all(Area::views);
     Rights rights = new Rights(settings.commands());
     List<Call> calls = new ArrayList<>(all(Area::calls));
     calls.add(Me.call(settings));
     return Site.router(
         vertx,
+        admission,
         new FeedsShell(vertx, views, cluster::watched),
         views,
-        new CallsShell(vertx, calls, logins.permissions(), logins.audit()),
+        new CallsShell(calls, logins.audit()),
         rights,
         settings.hosts(),
         settings.path(),

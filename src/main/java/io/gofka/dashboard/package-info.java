@@ -5,13 +5,14 @@
  *   <li>{@code feed}: what browsers see. A {@link io.gofka.dashboard.feed.View} is one JSON object,
  *       sent whole to whoever opens it, then as numbered changes.
  *   <li>{@code call}: what browsers may ask and command. Each {@link io.gofka.dashboard.call.Call}
- *       is available over the event bus and over HTTP.
+ *       is available over the bridge and over HTTP.
  *   <li>{@code cluster}: what this node knows of the cluster. While somebody looks, the other nodes
  *       report to this one; a {@link io.gofka.dashboard.cluster.ReportSource} is one part of a
  *       node's report.
  *   <li>{@code report}: the records of the sections of such a report.
  *   <li>{@code remote}: the same knowledge of any Kafka cluster, polled with a client.
  *   <li>{@code web}: the HTTP server's part: files, bridge, and who may use them.
+ *   <li>{@code admission}: the memory and the time that requests, messages and answers may take.
  *   <li>{@code proxy}: producing in the form of Confluent's REST Proxy.
  *   <li>{@code login}: who sends a request.
  *   <li>{@code registry}: who may use the schema registry.
@@ -21,7 +22,7 @@
  * </ul>
  *
  * <p>To add a call, add one {@code new Call(…)} to {@code calls()} of its area: name, method, path,
- * access, {@link io.gofka.dashboard.call.Permission}, fields and answer. The route, the bus
+ * access, {@link io.gofka.dashboard.call.Permission}, fields and answer. The route, the bridge's
  * address, the checks and the OpenAPI description follow from it. The audit log has each command,
  * with the fields that {@code CallsShell} knows as safe to log, such as {@code topic}. A view is
  * added to {@code views()} in the same way. {@code RequiredPermissionsTest} lists what each of them

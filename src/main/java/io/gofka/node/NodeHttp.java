@@ -16,6 +16,7 @@ import io.gofka.dashboard.Dashboard;
 import io.gofka.dashboard.DashboardSettings;
 import io.gofka.dashboard.DashboardVerticle;
 import io.gofka.dashboard.PageSecurity;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.log.message.LogShards;
@@ -68,6 +69,7 @@ final class NodeHttp {
   private final Optional<Processes> processes;
   private final Authorizer authorizer;
   private final AuditLog audit;
+  private final Admission admission = new Admission();
   private volatile Optional<FileTls> tls = Optional.empty();
   private volatile Dashboard dashboard;
   private volatile Optional<Server> opened = Optional.empty();
@@ -163,6 +165,7 @@ final class NodeHttp {
     MetricsVerticle server =
         new MetricsVerticle(
             bus,
+            admission,
             allowsCommands() || takesSchemas()
                 ? new HttpSettings(http.address(), port, DashboardSettings.MAX_MESSAGE_BYTES)
                 : new HttpSettings(http.address(), port));
@@ -200,7 +203,9 @@ final class NodeHttp {
             () ->
                 stages.page(
                     new RegistryPortVerticle(
-                        withTls(options), request -> dashboard.handleForRegistry(request, ""))))
+                        admission,
+                        withTls(options),
+                        request -> dashboard.handleForRegistry(request, ""))))
         .recover(
             cause ->
                 Future.failedFuture(http.asStartException(RegistryKeys.PORT.name(), port, cause)));
@@ -219,6 +224,7 @@ final class NodeHttp {
             vertx,
             bus,
             shards,
+            admission,
             settings(),
             security(clock),
             new RegistrySettings(registry, RegistryKeys.other(config), takesSchemas()),

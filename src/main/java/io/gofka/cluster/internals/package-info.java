@@ -1,6 +1,6 @@
 /**
- * Adapters for the internals of Vert.x, Netty and Hazelcast that only connections between nodes
- * need. They lie apart from {@code common.internals}, because the client's jar has neither gRPC nor
+ * Adapters for the internals of Vert.x, Netty and Hazelcast that only nodes need. They lie apart
+ * from {@code common.internals}, because the client's jar has neither gRPC, Vert.x Web nor
  * Hazelcast.
  *
  * <p>After an upgrade of these libraries, run the tests that are named below.
@@ -22,6 +22,8 @@
  *       ReplicationTlsTest}.
  *   <li>{@code ReusablePorts}: A connection of Hazelcast doesn't block the port of a starting node.
  *       Tested by {@code DiscoveryVerticleTest}.
+ *   <li>{@code RoutedBodies}: The bodies for SockJS pass the same admission as all other bodies.
+ *       Tested by {@code SiteTest}.
  * </ul>
  *
  * <p>One workaround for connections between nodes needs more than an adapter:

@@ -4,12 +4,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
@@ -25,6 +29,19 @@ public final class Channels {
   /** The place of Vert.x's own handler, at the end of the pipeline. */
   public static ChannelHandlerContext handlerContext(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  public static Channel of(HttpConnection connection) {
+    return ((ConnectionBase) connection).channel();
+  }
+
+  /** Adds handlers to a server's connection for HTTP/1. They stay when it becomes a WebSocket. */
+  public static void addAroundDecoder(
+      HttpConnection connection, ChannelHandler before, ChannelHandler after) {
+    ChannelHandlerContext ofVertx = ((ConnectionBase) connection).channelHandlerContext();
+    ChannelPipeline pipeline = ofVertx.pipeline();
+    pipeline.addBefore(pipeline.context(HttpRequestDecoder.class).name(), null, before);
+    pipeline.addBefore(ofVertx.name(), null, after);
   }
 
   /** Adds a handler to the pipeline, directly before Vert.x's own handler. */

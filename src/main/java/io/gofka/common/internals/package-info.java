@@ -18,8 +18,9 @@
  *   <li>{@code CloseHooks}: A client outlives the verticle that created it, and a consumer ends
  *       with its verticle. Tested by {@code VerticlesTest}.
  *   <li>{@code Channels}: Requests and responses aren't copied to the heap. Clients leave an event
- *       loop that a disk has blocked. A node that a test kills sends nothing more. Tested by {@code
- *       KafkaServerVerticleTest} and {@code MachineTest}.
+ *       loop that a disk has blocked. A node that a test kills sends nothing more. Unfinished HTTP
+ *       requests count against a budget. Tested by {@code KafkaServerVerticleTest}, {@code
+ *       MachineTest} and {@code AdmissionTest}.
  *   <li>{@code NettyPlatform}: Memory budgets follow Netty's limit, and an event loop reuses its
  *       large buffers. Tested by {@code LargeBuffersTest}.
  *   <li>{@code VertxWarnings}: No warning when a thread only waits for a processor, or when a

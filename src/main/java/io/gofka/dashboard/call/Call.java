@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One question or command. Browsers send it over the event bus to {@link #PREFIX} and its name;
+ * One question or command. Browsers send it over the bridge to {@link #PREFIX} and its name;
  * programs use its method and path in the HTTP API.
  *
  * @param method of HTTP: GET for questions, POST, PUT or DELETE for commands

@@ -20,7 +20,7 @@ public record Caller(Principal principal, InetAddress host, Permissions permissi
   public static final Caller ANYBODY =
       new Caller(Principal.ANONYMOUS, InetAddress.getLoopbackAddress(), Permissions.ALL);
 
-  /** Has the {@link #id}: a header on the event bus, and a field of a call for another node. */
+  /** Has the {@link #id} in a call for another node. */
   public static final String FIELD = "gofka-caller";
 
   /** Puts this caller into a call for another node. */

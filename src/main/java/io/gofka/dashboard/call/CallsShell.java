@@ -1,12 +1,9 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.common.Loggers;
-import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.audit.AuditEntry;
 import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,9 +16,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Answers calls: those that come over the event bus at {@link Call#PREFIX} and the call's name, and
- * those of the HTTP API. It checks the permissions of logged-in callers, and writes their commands
- * and refusals to the audit log.
+ * Answers the calls of the bridge and of the HTTP API. It checks the permissions of logged-in
+ * callers, and writes their commands and refusals to the audit log.
  */
 public final class CallsShell {
   /** Time for an answer; a browser waits a little longer. */
@@ -58,28 +54,13 @@ public final class CallsShell {
 
   private final AuditLog audit;
 
-  public CallsShell(Vertx vertx, List<Call> calls, Permissions permissions, AuditLog audit) {
+  public CallsShell(List<Call> calls, AuditLog audit) {
     this.audit = audit;
     for (Call call : calls) {
       if (this.calls.put(call.name(), call) != null) {
         throw new IllegalStateException("There are two calls " + call.name());
       }
-      Bus.<JsonObject>consumerOf(vertx.eventBus(), Call.PREFIX + call.name())
-          .handler(
-              message -> {
-                Caller caller = permissions.caller(message.headers().get(Caller.FIELD));
-                reply(message, answer(call, message.body(), caller));
-              });
     }
-  }
-
-  private static void reply(Message<JsonObject> message, Future<JsonObject> answer) {
-    answer.onComplete(
-        message::reply,
-        cause -> {
-          Refused refused = (Refused) cause;
-          message.fail(refused.kind().status(), refused.getMessage());
-        });
   }
 
   public Collection<Call> all() {
@@ -88,6 +69,21 @@ public final class CallsShell {
 
   public Optional<Call> find(String name) {
     return Optional.ofNullable(calls.get(name));
+  }
+
+  /**
+   * Checks the permission before the body of a request is read.
+   *
+   * @param known the fields of the path and the query
+   * @throws Refused when the caller lacks the permission, whatever the body says
+   */
+  public void checkKnown(Call call, JsonObject known, Caller caller) {
+    try {
+      call.permission().checkKnown(caller, name -> Optional.ofNullable(known.getString(name)));
+    } catch (Refused refused) {
+      record(call, known, caller, refused);
+      throw refused;
+    }
   }
 
   /** Carries out a call. Fails with nothing but {@link Refused}. */

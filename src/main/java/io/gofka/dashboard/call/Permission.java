@@ -130,6 +130,27 @@ public final class Permission {
     }
   }
 
+  /**
+   * Checks as far as some of a request's fields allow.
+   *
+   * @param known has no text for a field that may still come
+   */
+  public void checkKnown(Caller caller, Fields known) {
+    try {
+      check(caller, name -> Optional.of(known.text(name).orElseThrow(UnknownField::new)));
+    } catch (UnknownField unknown) {
+      // The check of the whole request decides.
+    }
+  }
+
+  private static final class UnknownField extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    UnknownField() {
+      super("", null, false, false);
+    }
+  }
+
   private static void requireChaosUser(Caller caller) {
     if (!caller.mayCauseFaults()) {
       throw new Refused(

@@ -15,7 +15,10 @@ public final class Refused extends RuntimeException {
     WRONG_METHOD(405),
     TOO_LARGE(413),
     WRONG_TYPE(415),
+    TOO_SLOW(408),
     TOO_MANY_ATTEMPTS(429),
+    /** The caller's share of the node's memory is full for the moment. */
+    BUSY(429),
     BUG(500),
     UNAVAILABLE(503),
     /** Nobody knows whether it had an effect. */

@@ -6,6 +6,7 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.admission.Claim;
 import io.gofka.dashboard.area.message.WriteChecks;
 import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.call.Caller;
@@ -18,9 +19,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -31,13 +30,6 @@ import java.util.function.Function;
 public final class ProxyProducer {
   private static final long WAIT_MS = 30_000;
 
-  /** Of all requests whose records the cluster has neither confirmed nor refused. */
-  private static final long MAX_BYTES_IN_PROGRESS = 32 << 20;
-
-  /** So that a user who waits for a quota leaves room for others. */
-  private static final long MAX_BYTES_OF_USER = MAX_BYTES_IN_PROGRESS / 2;
-
-  private static final int BYTES_OF_REQUEST = 8 << 10;
   private static final int BYTES_OF_RECORD = 500;
 
   /**
@@ -49,8 +41,6 @@ public final class ProxyProducer {
   private final DashboardContext context;
   private final Function<Caller, Future<Gofka>> clients;
   private final WriteChecks checks;
-  private final Map<String, Long> bytesByUser = new HashMap<>();
-  private long bytesInProgress;
 
   public ProxyProducer(DashboardContext context, Function<Caller, Future<Gofka>> clients) {
     this.clients = clients;
@@ -62,8 +52,12 @@ public final class ProxyProducer {
                 context.cluster(), new ClientAnswers(context.client()), context.logins().rule()));
   }
 
-  /** The caller must be allowed to write to the topic: a refusal tells whether it exists. */
-  public Future<JsonObject> send(Request request) {
+  /**
+   * The caller must be allowed to write to the topic: a refusal tells whether it exists.
+   *
+   * @param claim of the request; is held until the cluster has confirmed or refused each record
+   */
+  public Future<JsonObject> send(Request request, Claim claim) {
     checks
         .ofTopic(request.caller(), request.topic())
         .ifPresent(
@@ -74,7 +68,6 @@ public final class ProxyProducer {
                       : ProxyCodes.FORBIDDEN,
                   why);
             });
-    Runnable release = reserve(request.caller(), BYTES_OF_REQUEST + request.body().length());
     return checks
         .prepare()
         .compose(
@@ -88,9 +81,9 @@ public final class ProxyProducer {
                         false))
         .compose(
             records ->
-                clients.apply(request.caller()).map(client -> sendAll(client, request, records)))
-        .onComplete(
-            sent -> Future.join(sent).onComplete(over -> release.run()), refused -> release.run())
+                clients
+                    .apply(request.caller())
+                    .map(client -> sendAll(client, request, records, claim)))
         .compose(this::answerInTime);
   }
 
@@ -100,29 +93,13 @@ public final class ProxyProducer {
     return limit.otherwiseEmpty().map(over -> answer(sent));
   }
 
-  /** Returns what releases the bytes. */
-  private Runnable reserve(Caller caller, long bytes) {
-    String user = caller.principal().name();
-    if (bytesInProgress + bytes > MAX_BYTES_IN_PROGRESS
-        || bytesByUser.getOrDefault(user, 0L) + bytes > MAX_BYTES_OF_USER) {
-      throw new Refused(
-          Refused.Kind.TOO_MANY_ATTEMPTS,
-          "Nothing was written: too many records wait for the cluster or for a quota. Try again later.");
-    }
-    bytesInProgress += bytes;
-    bytesByUser.merge(user, bytes, Long::sum);
-    return () -> {
-      bytesInProgress -= bytes;
-      bytesByUser.computeIfPresent(user, (same, held) -> held == bytes ? null : held - bytes);
-    };
-  }
-
-  private List<Future<SentRecord>> sendAll(Gofka client, Request request, List<Entry> records) {
+  private List<Future<SentRecord>> sendAll(
+      Gofka client, Request request, List<Entry> records, Claim claim) {
     String name = request.topic();
     requirePartitions(name, records);
     requireWritable(name, records);
     Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
-    Runnable release = reserve(request.caller(), (long) BYTES_OF_RECORD * records.size());
+    claim.grow((long) BYTES_OF_RECORD * records.size());
 
     List<Future<SentRecord>> sent = new ArrayList<>();
     for (Entry entry : records) {
@@ -134,7 +111,8 @@ public final class ProxyProducer {
               client.send(
                   partition.isEmpty() ? record : record.partition((int) partition.getAsLong()))));
     }
-    Future.join(sent).onComplete(over -> release.run());
+    Claim untilConfirmed = claim.handOver();
+    Future.join(sent).onComplete(over -> untilConfirmed.release());
     return sent;
   }
 

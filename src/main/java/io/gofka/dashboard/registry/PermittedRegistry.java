@@ -15,6 +15,7 @@ import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
 import io.gofka.schema.Warning;
 import io.gofka.schema.language.SchemaLimits;
+import io.gofka.schema.rest.BodyUse;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -45,6 +46,31 @@ final class PermittedRegistry implements Registry {
     this.registry = registry;
     this.rights = rights;
     this.audit = audit;
+  }
+
+  /** Fails if the caller lacks the rights, whatever the body says. */
+  Future<Void> check(BodyUse use) {
+    String name = use.subject().orElse("");
+    return switch (use.action()) {
+      case COMPARE -> checked("read", name, () -> rights.requireSight(name));
+      case REGISTER ->
+          resolveAlias(name)
+              .compose(
+                  subject ->
+                      rights.onlyReadsShared(subject) && rights.sees(subject)
+                          ? Future.succeededFuture()
+                          : checkWrite(subject));
+      case SET_CONFIG -> checked("set config", name, () -> rights.requireSetting(use.subject()));
+      case SET_MODE -> {
+        boolean mayImport = rights.caller().mayOnCluster(Operation.ALTER_CONFIGS);
+        Optional<String> scope = mayImport ? Optional.empty() : use.subject();
+        yield checked("set mode", name, () -> rights.requireSetting(scope));
+      }
+    };
+  }
+
+  private Future<Void> checkWrite(String subject) {
+    return checked("register", subject, () -> rights.requireChange(Operation.WRITE, subject));
   }
 
   @Override
@@ -142,7 +168,7 @@ final class PermittedRegistry implements Registry {
   private Future<Version> write(
       String subject, Schema schema, boolean normalize, OptionalInt id, OptionalInt version) {
     Future<Version> known =
-        checked("register", subject, () -> rights.requireChange(Operation.WRITE, subject))
+        checkWrite(subject)
             .compose(allowed -> readableReferences(schema))
             .compose(
                 allowed ->

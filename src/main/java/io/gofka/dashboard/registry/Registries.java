@@ -4,6 +4,7 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
+import io.gofka.schema.rest.BodyUse;
 import io.gofka.schema.rest.RemoteRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -43,6 +44,15 @@ public final class Registries {
 
   /** The cluster's own. */
   public Registry forRestApi(Caller caller) {
+    return permittedOwn(caller);
+  }
+
+  /** Checks the rights for a request to the REST API before its body is read. */
+  public Future<Void> check(Caller caller, BodyUse use) {
+    return permittedOwn(caller).check(use);
+  }
+
+  private PermittedRegistry permittedOwn(Caller caller) {
     return new PermittedRegistry(loop, own, new SubjectRights(caller, changes), audit);
   }
 

@@ -6,6 +6,7 @@ import io.gofka.dashboard.Areas;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.DashboardSettings;
 import io.gofka.dashboard.Me;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Access;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 
 /**
  * Serves the dashboard of any Kafka cluster at the loopback address. It needs a Vert.x of its own,
- * because calls have fixed addresses on the event bus.
+ * because the bridge has a fixed address on the event bus.
  */
 public final class StandaloneVerticle extends BusVerticle {
   private static final String HOST = "127.0.0.1";
@@ -77,6 +78,7 @@ public final class StandaloneVerticle extends BusVerticle {
 
   private final Settings settings;
   private final SecretPath secret = new SecretPath();
+  private final Admission admission = new Admission();
   private PolledCluster cluster;
   private List<Area> areas = List.of();
   private HttpServer server;
@@ -91,7 +93,7 @@ public final class StandaloneVerticle extends BusVerticle {
   public Future<?> start() {
     cluster = new PolledCluster(vertx, settings.pollClient());
 
-    server = vertx.createHttpServer(serverOptions()).requestHandler(secret.guard(router()));
+    server = admission.guard(vertx.createHttpServer(serverOptions()), secret.guard(router()));
     return server.listen(settings.port(), HOST).compose(listening -> cluster.start());
   }
 
@@ -140,9 +142,10 @@ public final class StandaloneVerticle extends BusVerticle {
             .toList();
     return Site.router(
         vertx,
+        admission,
         new FeedsShell(vertx, views, cluster::watched),
         views,
-        new CallsShell(vertx, calls, logins.permissions(), logins.audit()),
+        new CallsShell(calls, logins.audit()),
         rights,
         Set.of(),
         secret.path(),

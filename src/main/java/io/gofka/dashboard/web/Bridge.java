@@ -1,8 +1,11 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.cluster.internals.RoutedBodies;
 import io.gofka.common.Loggers;
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.Claim;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Call;
-import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Refused;
@@ -11,12 +14,14 @@ import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.Session;
 import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.bridge.BridgeEventType;
 import io.vertx.ext.bridge.PermittedOptions;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.sockjs.BridgeEvent;
 import io.vertx.ext.web.handler.sockjs.SockJSBridgeOptions;
 import io.vertx.ext.web.handler.sockjs.SockJSHandler;
@@ -42,10 +47,10 @@ final class Bridge {
   /** Answered with the last message of a view that the browser listens to. */
   static final String SNAPSHOT = "dashboard.snapshot";
 
-  /** Open pages; each may hold a message in memory. */
+  /** Open pages. */
   static final int MAX_SOCKETS = 100;
 
-  /** Views and unanswered calls of one browser. */
+  /** Views and unanswered snapshots of one browser. */
   private static final int MAX_HANDLERS = 2 * Viewer.MAX_VIEWS;
 
   /** Topics, groups and texts to search for are part of addresses. */
@@ -59,6 +64,7 @@ final class Bridge {
   private static final Logger LOG = Loggers.of(Bridge.class);
 
   private final Vertx vertx;
+  private final Admission admission;
   private final FeedsShell feeds;
   private final CallsShell calls;
   private final Rights rights;
@@ -69,6 +75,7 @@ final class Bridge {
 
   Bridge(
       Vertx vertx,
+      Admission admission,
       FeedsShell feeds,
       CallsShell calls,
       Rights rights,
@@ -76,6 +83,7 @@ final class Bridge {
       LoginsShell logins) {
     this.logins = logins;
     this.vertx = vertx;
+    this.admission = admission;
     this.feeds = feeds;
     this.calls = calls;
     this.rights = rights;
@@ -106,13 +114,39 @@ final class Bridge {
         new SockJSBridgeOptions()
             .setMaxAddressLength(MAX_ADDRESS_LENGTH)
             .setMaxHandlersPerSocket(MAX_HANDLERS)
-            .setPingTimeout(IDLE_MS)
-            .setReplyTimeout(CallsShell.TIMEOUT_MS + 1_000);
+            .setPingTimeout(IDLE_MS);
     options
         .addInboundPermitted(new PermittedOptions().setAddress(SNAPSHOT))
-        .addInboundPermitted(new PermittedOptions().setAddressRegex("dashboard\\.call\\..+"))
         .addOutboundPermitted(new PermittedOptions().setAddressRegex("dashboard\\.view\\..+"));
     return SockJSHandler.create(vertx, transports).bridge(options, this::onEvent);
+  }
+
+  /** The messages of a WebSocket count for its user while they arrive. */
+  void admitSocket(RoutingContext context) {
+    if (context.normalizedPath().endsWith("/websocket")) {
+      admission.openSocket(context.request(), LoginRoutes.caller(context));
+    }
+    context.next();
+  }
+
+  /** Without a WebSocket, messages arrive in bodies. Each message then makes its own claim. */
+  void admitBody(RoutingContext context) {
+    admission
+        .admit(
+            context.request(),
+            LoginRoutes.caller(context),
+            RequestKind.CALL,
+            (body, claim) -> Future.succeededFuture(body))
+        .onComplete(
+            body -> {
+              RoutedBodies.set(context, body);
+              context.next();
+              // The first request of a socket stays in memory as long as the socket.
+              RoutedBodies.set(context, Buffer.buffer());
+              vertx.runOnContext(
+                  handled -> List.copyOf(viewers.values()).forEach(Viewer::closeIfErrorsPileUp));
+            },
+            cause -> Answers.refuse(context, cause));
   }
 
   boolean isFull() {
@@ -186,7 +220,7 @@ final class Bridge {
       if (viewers.isEmpty()) {
         checks = vertx.setPeriodic(CHECK_MS, id -> check());
       }
-      viewers.put(event.socket(), new Viewer(event.socket(), feeds::whole));
+      viewers.put(event.socket(), new Viewer(event.socket(), admission, feeds::whole));
     }
     Viewer viewer = viewers.get(event.socket());
     if (viewer == null) { // The socket is closed, and this is what was on its way.
@@ -194,7 +228,11 @@ final class Bridge {
       return;
     }
     try {
-      event.complete(allows(event, viewer));
+      if (event.type() == BridgeEventType.SEND && !address(event).equals(SNAPSHOT)) {
+        call(event.getRawMessage(), viewer); // The event stays open: Vert.x has nothing to do.
+      } else {
+        event.complete(allows(event, viewer));
+      }
     } catch (RuntimeException cause) {
       Refused refused = Failures.refusal(cause, "This was not done");
       if (Failures.isBug(cause)) {
@@ -227,7 +265,7 @@ final class Bridge {
 
   private boolean allows(BridgeEvent event, Viewer viewer) {
     switch (event.type()) {
-      case SEND -> checkSend(event.getRawMessage(), viewer);
+      case SEND -> checkSnapshot(event.getRawMessage(), viewer);
       case PUBLISH -> throw forbidden(address(event));
       case REGISTER -> register(address(event), viewer);
       case SOCKET_PING -> viewer.pong();
@@ -263,28 +301,40 @@ final class Bridge {
     }
   }
 
-  private void checkSend(JsonObject message, Viewer viewer) {
+  private JsonObject body(JsonObject message, Viewer viewer) {
     requireAdmitted(viewer);
     if (!(message.getValue("body") instanceof JsonObject body)
         || !(message.getValue("headers", new JsonObject()) instanceof JsonObject)) {
       throw Refused.badRequest("The body of a message must be an object, and its headers, too.");
     }
+    return body;
+  }
+
+  private void checkSnapshot(JsonObject message, Viewer viewer) {
+    String key =
+        viewer
+            .keyOf(String.valueOf(body(message, viewer).getValue("view")))
+            .orElseThrow(() -> Refused.notFound("This view isn't open."));
+    message.put("body", new JsonObject().put("view", key)).remove("headers");
+  }
+
+  /** The event bus would copy the message, and would not tell when its memory is free again. */
+  private void call(JsonObject message, Viewer viewer) {
+    JsonObject body = body(message, viewer);
     String address = message.getString("address", "");
-    if (address.equals(SNAPSHOT)) {
-      String key =
-          viewer
-              .keyOf(String.valueOf(body.getValue("view")))
-              .orElseThrow(() -> Refused.notFound("This view isn't open."));
-      message.put("body", new JsonObject().put("view", key));
-      return;
-    }
     Call call =
         calls
             .find(address.startsWith(Call.PREFIX) ? address.substring(Call.PREFIX.length()) : "")
             .orElseThrow(() -> forbidden(address));
     rights.require(call.access(), "The command " + call.name());
-    // Replaces the headers of the browser, which must not name another caller.
-    message.put("headers", new JsonObject().put(Caller.FIELD, viewer.caller().id()));
+    Optional<String> reply = Optional.ofNullable(message.getString("replyAddress"));
+    Claim claim = viewer.claim(HttpApi.kindOf(call), message.toBuffer());
+    calls
+        .answer(call, body, viewer.caller())
+        .andThen(done -> claim.release())
+        .onComplete(
+            answer -> reply.ifPresent(to -> viewer.reply(to, answer)),
+            cause -> reply.ifPresent(to -> viewer.refuse(to, (Refused) cause)));
   }
 
   private void register(String address, Viewer viewer) {

@@ -1,5 +1,8 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.RequestKind;
+import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.CallsShell;
@@ -10,6 +13,7 @@ import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
@@ -34,6 +38,7 @@ final class HttpApi {
   private static final String VIEWS = "/views/";
   private static final String JSON = "application/json";
 
+  private final Admission admission;
   private final CallsShell calls;
   private final FeedsShell feeds;
   private final Rights rights;
@@ -42,7 +47,13 @@ final class HttpApi {
   private final JsonObject description;
 
   HttpApi(
-      CallsShell calls, FeedsShell feeds, List<ViewType> views, Rights rights, LoginsShell logins) {
+      Admission admission,
+      CallsShell calls,
+      FeedsShell feeds,
+      List<ViewType> views,
+      Rights rights,
+      LoginsShell logins) {
+    this.admission = admission;
     this.logins = logins;
     this.calls = calls;
     this.feeds = feeds;
@@ -55,7 +66,7 @@ final class HttpApi {
     try {
       handle(context)
           .onSuccess(body -> Answers.json(context, 200, body))
-          .onFailure(cause -> Answers.refuse(context, (Refused) cause));
+          .onFailure(cause -> Answers.refuse(context, cause));
     } catch (Refused refused) {
       Answers.refuse(context, refused);
     } catch (CallFinder.WrongMethod wrong) {
@@ -74,6 +85,7 @@ final class HttpApi {
 
   private Future<JsonObject> handle(RoutingContext context) {
     HttpServerRequest request = context.request();
+    Caller caller = LoginRoutes.caller(context);
     String method = Guard.isRead(request) ? "GET" : request.method().name();
     String path = request.path().startsWith(PATH) ? request.path().substring(PATH.length()) : "";
     if (request.path().equals(DESCRIPTION) || path.startsWith(VIEWS)) {
@@ -81,25 +93,51 @@ final class HttpApi {
         throw new CallFinder.WrongMethod("GET");
       }
       return path.startsWith(VIEWS)
-          ? view(path.substring(VIEWS.length()), request.query(), LoginRoutes.caller(context))
+          ? view(path.substring(VIEWS.length()), request, caller)
           : Future.succeededFuture(description);
     }
     CallFinder.Found found = finder.find(method, path);
     Call call = found.call();
     rights.require(call.access(), "The command " + call.name());
-    JsonObject fields = method.equals("GET") ? new JsonObject() : body(context);
-    for (Map.Entry<String, String> entry : context.queryParams()) {
-      put(fields, call, entry.getKey(), entry.getValue());
+    RequestKind kind = kindOf(call);
+    if (kind == RequestKind.CALL) {
+      calls.checkKnown(call, withUrl(new JsonObject(), context, found), caller);
     }
-    found.fields().forEach((name, value) -> put(fields, call, name, value));
-    return calls.answer(call, fields, LoginRoutes.caller(context));
+    return admission.admit(
+        request,
+        caller,
+        kind,
+        (body, claim) ->
+            calls.answer(call, withUrl(fields(request, body), context, found), caller));
   }
 
-  private Future<JsonObject> view(String name, String query, Caller caller) {
+  static RequestKind kindOf(Call call) {
+    return call.method().equals("GET") ? question(call.access()) : RequestKind.CALL;
+  }
+
+  private static RequestKind question(Access access) {
+    return access == Access.RECORDS ? RequestKind.LARGE_QUESTION : RequestKind.QUESTION;
+  }
+
+  /** Adds the fields of the path and the query. */
+  private static JsonObject withUrl(
+      JsonObject fields, RoutingContext context, CallFinder.Found found) {
+    for (Map.Entry<String, String> entry : context.queryParams()) {
+      put(fields, found.call(), entry.getKey(), entry.getValue());
+    }
+    found.fields().forEach((name, value) -> put(fields, found.call(), name, value));
+    return fields;
+  }
+
+  private Future<JsonObject> view(String name, HttpServerRequest request, Caller caller) {
+    String query = request.query();
     String address =
         FeedsShell.PREFIX + name + (query == null || query.isEmpty() ? "" : "?" + query);
-    rights.require(feeds.access(address), "The content of records");
-    return feeds.read(admit(feeds, address, caller, logins), caller);
+    Access access = feeds.access(address);
+    rights.require(access, "The content of records");
+    String key = admit(feeds, address, caller, logins);
+    return admission.admit(
+        request, caller, question(access), (none, claim) -> feeds.read(key, caller));
   }
 
   /** As {@link FeedsShell#admit}; a missing permission is written to the audit log. */
@@ -120,17 +158,17 @@ final class HttpApi {
     return type.split(";", 2)[0].strip().equalsIgnoreCase(JSON);
   }
 
-  private static JsonObject body(RoutingContext context) {
-    boolean post = context.request().method().name().equals("POST");
-    if (!isJson(context.request()) && (post || context.body().length() > 0)) {
+  private static JsonObject fields(HttpServerRequest request, Buffer body) {
+    boolean post = request.method().name().equals("POST");
+    if (!isJson(request) && (post || body.length() > 0)) {
       throw new Refused(
           Refused.Kind.WRONG_TYPE, "Send this request with the header Content-Type: " + JSON + ".");
     }
-    if (context.body().length() <= 0) {
+    if (body.length() == 0) {
       return new JsonObject();
     }
     try {
-      return new JsonObject(context.body().buffer());
+      return new JsonObject(body);
     } catch (DecodeException | ClassCastException noObject) {
       throw Refused.badRequest("The body must be one JSON object: " + noObject.getMessage());
     }

@@ -2,6 +2,8 @@ package io.gofka.dashboard.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.LoginsShell;
@@ -9,6 +11,7 @@ import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.dashboard.login.Session;
 import io.gofka.platform.security.sasl.PasswordCheck;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
@@ -25,21 +28,20 @@ final class LoginRoutes {
   static final String PATH = HttpApi.PATH + "/session";
   static final String CSRF_HEADER = "X-Gofka-Csrf";
 
-  /** What is read of a request before its sender is known. */
-  static final int MAX_BODY_BYTES = 4 * 1024;
-
   private static final String CALLER = "gofka.caller";
   private static final String SESSION = "gofka.session";
 
   private final LoginsShell logins;
+  private final Admission admission;
 
-  LoginRoutes(LoginsShell logins) {
+  LoginRoutes(LoginsShell logins, Admission admission) {
+    this.admission = admission;
     this.logins = logins;
   }
 
-  /** Of a request that has been admitted. */
+  /** {@link Caller#ANYBODY} until the request's login is checked. */
   static Caller caller(RoutingContext context) {
-    return context.get(CALLER);
+    return context.get(CALLER, Caller.ANYBODY);
   }
 
   /** Empty on a page without a login, and for Basic authentication. */
@@ -70,18 +72,11 @@ final class LoginRoutes {
       }
       return;
     }
-    request.pause(); // The body is not read before the password is checked.
     logins
         .ofApi(request)
         .onComplete(
-            caller -> {
-              request.resume();
-              context.put(CALLER, caller).next();
-            },
-            cause -> {
-              request.resume();
-              refuse(context, (Refused) cause);
-            });
+            caller -> context.put(CALLER, caller).next(),
+            cause -> refuse(context, (Refused) cause));
   }
 
   private boolean identify(RoutingContext context) {
@@ -157,30 +152,31 @@ final class LoginRoutes {
   }
 
   void logIn(RoutingContext context) {
-    Optional<PasswordCheck> given = password(context);
+    HttpServerRequest request = context.request();
     if (!logins.rule().isRequired()) {
       Answers.refuse(context, new Refused("This node needs no login."));
-    } else if (given.isEmpty()) {
-      Answers.refuse(
-          context,
-          Refused.badRequest(
-              "Send an object with user and password, with Content-Type: application/json."));
-    } else {
-      logins
-          .logIn(context.request(), given.get())
-          .onComplete(
-              session -> answer(context, Optional.of(session)),
-              cause -> Answers.refuse(context, (Refused) cause));
+      return;
     }
+    admission
+        .admit(request, Caller.ANYBODY, RequestKind.LOGIN, (body, claim) -> logIn(request, body))
+        .onComplete(
+            session -> answer(context, Optional.of(session)),
+            cause -> Answers.refuse(context, cause));
+  }
+
+  private Future<Session> logIn(HttpServerRequest request, Buffer body) {
+    Optional<PasswordCheck> given = HttpApi.isJson(request) ? password(body) : Optional.empty();
+    if (given.isEmpty()) {
+      throw Refused.badRequest(
+          "Send an object with user and password, with Content-Type: application/json.");
+    }
+    return logins.logIn(request, given.get());
   }
 
   /** The parser's message is dropped, because it can quote the password. */
-  private static Optional<PasswordCheck> password(RoutingContext context) {
-    if (!HttpApi.isJson(context.request()) || context.body().length() <= 0) {
-      return Optional.empty();
-    }
+  private static Optional<PasswordCheck> password(Buffer json) {
     try {
-      JsonObject body = new JsonObject(context.body().buffer());
+      JsonObject body = new JsonObject(json);
       return body.getValue("user") instanceof String user
               && body.getValue("password") instanceof String password
           ? Optional.of(new PasswordCheck(user, password))

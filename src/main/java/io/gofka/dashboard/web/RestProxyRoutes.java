@@ -1,7 +1,10 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
@@ -12,7 +15,6 @@ import io.gofka.dashboard.proxy.ProxyCodes;
 import io.gofka.dashboard.proxy.ProxyProducer;
 import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -26,9 +28,10 @@ import java.util.regex.Pattern;
 
 /**
  * The routes of Confluent's REST Proxy v2 that produce. They are below the HTTP API's root, so that
- * its login, origin check and body limit apply.
+ * its login and origin check apply.
  */
-record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) {
+record RestProxyRoutes(
+    Admission admission, ProxyProducer producer, CallsShell calls, Rights rights) {
   static final String PATH = HttpApi.ROOT + "rest-proxy";
 
   private static final String MEDIA_TYPE = "application/vnd.kafka.v2+json";
@@ -37,38 +40,51 @@ record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) 
   private static final Pattern CONTENT_TYPE =
       Pattern.compile(
           "(?i)application/vnd\\.kafka(?:(\\.json)|\\.binary)?\\.v2\\+json *(?:; *charset=\"?utf-?8\"?)?");
-  private static final List<Field> FIELDS =
-      List.of(Field.required("topic", Field.Type.TEXT, "Name of the topic."));
+
+  /**
+   * As a call, a request gets the check of permissions and the time limit. The call is no command,
+   * so the audit log gets only denials, as for Kafka's Produce.
+   */
+  private static final Call PRODUCE =
+      new Call(
+          "records.produce",
+          "POST",
+          PATH,
+          Access.RECORDS,
+          Permission.onTopic(Operation.WRITE),
+          "Sends records.",
+          List.of(Field.required("topic", Field.Type.TEXT, "Name of the topic.")),
+          withoutBody -> Future.succeededFuture(new JsonObject()));
+
+  /** What the path and the headers of a request say. */
+  private record Target(String topic, OptionalLong partition, Format format) {}
 
   void answer(RoutingContext context) {
     try {
-      send(request(context))
-          .onComplete(body -> end(context, 200, body), cause -> refuse(context, (Refused) cause));
+      send(context.request(), LoginRoutes.caller(context), target(context))
+          .onComplete(body -> end(context, 200, body), cause -> Answers.refuse(context, cause));
     } catch (Refused refused) {
-      refuse(context, refused);
+      Answers.refuse(context, refused);
     }
   }
 
-  /**
-   * As a call, it gets the check of permissions and the time limit. The call is no command, so the
-   * audit log gets only denials, as for Kafka's Produce.
-   */
-  private Future<JsonObject> send(ProxyProducer.Request request) {
+  private Future<JsonObject> send(HttpServerRequest request, Caller caller, Target to) {
     rights.require(Access.COMMAND, "Sending records");
-    var call =
-        new Call(
-            "records.produce",
-            "POST",
-            PATH,
-            Access.RECORDS,
-            Permission.onTopic(Operation.WRITE),
-            "Sends records.",
-            FIELDS,
-            allowed -> producer.send(request));
-    return calls.answer(call, JsonObject.of("topic", request.topic()), request.caller());
+    JsonObject fields = JsonObject.of("topic", to.topic());
+    calls.checkKnown(PRODUCE, fields, caller);
+    return admission.admit(
+        request,
+        caller,
+        RequestKind.RECORDS,
+        (body, claim) -> {
+          var records =
+              new ProxyProducer.Request(caller, to.topic(), to.partition(), to.format(), body);
+          return calls.answer(
+              PRODUCE.answering(allowed -> producer.send(records, claim)), fields, caller);
+        });
   }
 
-  private static ProxyProducer.Request request(RoutingContext context) {
+  private static Target target(RoutingContext context) {
     HttpServerRequest request = context.request();
     Matcher route = ROUTE.matcher(context.normalizedPath());
     boolean exists = route.matches();
@@ -85,14 +101,12 @@ record RestProxyRoutes(ProxyProducer producer, CallsShell calls, Rights rights) 
       throw Refused.badRequest(
           "The query " + OwnPage.printable(request.query()) + " is not supported. Leave it out.");
     }
-    return new ProxyProducer.Request(
-        LoginRoutes.caller(context),
+    return new Target(
         route.group(1),
         route.group(2) == null
             ? OptionalLong.empty()
             : OptionalLong.of(Long.parseLong(route.group(2))),
-        format(request),
-        context.body().length() > 0 ? context.body().buffer() : Buffer.buffer());
+        format(request));
   }
 
   private static Format format(HttpServerRequest request) {

@@ -94,13 +94,6 @@ final class SingleSignOnRoutes {
       context.next();
       return;
     }
-    request.pause();
-    singleSignOn
-        .lookUp(request)
-        .onComplete(
-            done -> {
-              request.resume();
-              context.next();
-            });
+    singleSignOn.lookUp(request).onComplete(done -> context.next());
   }
 }

@@ -1,6 +1,6 @@
 package io.gofka.dashboard.web;
 
-import io.gofka.dashboard.DashboardSettings;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.call.Rights;
@@ -12,7 +12,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,12 +23,14 @@ public final class Site {
   private Site() {}
 
   /**
+   * @param admission must guard the server of these routes
    * @param hosts names by which browsers may open the page, beside localhost and addresses in
    *     numbers
    * @param path that a proxy leaves in front of all others; empty for none
    */
   public static Router router(
       Vertx vertx,
+      Admission admission,
       FeedsShell feeds,
       List<ViewType> views,
       CallsShell calls,
@@ -38,10 +39,11 @@ public final class Site {
       String path,
       LoginsShell logins,
       Optional<ProxyProducer> producer) {
-    LoginRoutes login = new LoginRoutes(logins);
+    LoginRoutes login = new LoginRoutes(logins, admission);
     Guard guard = new Guard(hosts);
-    Bridge bridge = new Bridge(vertx, feeds, calls, rights, guard, logins);
+    Bridge bridge = new Bridge(vertx, admission, feeds, calls, rights, guard, logins);
     Router router = Router.router(vertx);
+    router.route().handler(context -> Answers.writeThrough(admission, context));
     router.route().handler(guard::checkHost);
     router.route().handler(new ProxyPath(path)::remove);
     if (logins.singleSignOn().isPresent()) {
@@ -52,7 +54,8 @@ public final class Site {
         .handler(guard::checkOrigin)
         .handler(login::admitToBridge)
         .handler(context -> admit(context, bridge));
-    router.post(LIVE + "/*").handler(body()).handler(Site::announceClose);
+    router.get(LIVE + "/*").handler(bridge::admitSocket);
+    router.post(LIVE + "/*").handler(Site::announceClose).handler(bridge::admitBody);
     router.route(LIVE + "/*").subRouter(bridge.router());
     router
         .route(LIVE + "/*")
@@ -60,27 +63,19 @@ public final class Site {
     router.route(HttpApi.ROOT + "*").handler(guard::checkOrigin);
     router.get(LoginRoutes.PATH).handler(login::show);
     router.delete(LoginRoutes.PATH).handler(login::logOut);
-    router
-        .post(LoginRoutes.PATH)
-        .handler(body().setBodyLimit(LoginRoutes.MAX_BODY_BYTES))
-        .handler(login::logIn);
+    router.post(LoginRoutes.PATH).handler(login::logIn);
     router.route(HttpApi.ROOT + "*").handler(login::admitToApi);
-    router.route(HttpApi.ROOT + "*").handler(body());
     producer
-        .map(sender -> new RestProxyRoutes(sender, calls, rights))
+        .map(sender -> new RestProxyRoutes(admission, sender, calls, rights))
         .ifPresent(proxy -> router.route(RestProxyRoutes.PATH + "/*").handler(proxy::answer));
     router
         .route(HttpApi.ROOT + "*")
-        .handler(new HttpApi(calls, feeds, views, rights, logins)::answer);
+        .handler(new HttpApi(admission, calls, feeds, views, rights, logins)::answer);
     router.route().handler(new FilePages(login::showsForm)::answer);
     router.route().failureHandler(Site::fail);
     // For paths that no route can even be found for, such as /%zz.
     router.errorHandler(Refused.Kind.BAD_REQUEST.status(), Site::fail);
     return router;
-  }
-
-  private static BodyHandler body() {
-    return BodyHandler.create(false).setBodyLimit(DashboardSettings.MAX_MESSAGE_BYTES);
   }
 
   private static void admit(RoutingContext context, Bridge bridge) {
@@ -114,17 +109,7 @@ public final class Site {
     if (context.response().headWritten()) {
       context.request().connection().close();
     } else {
-      Answers.refuse(
-          context,
-          context.statusCode() == Refused.Kind.TOO_LARGE.status()
-              ? new Refused(
-                  Refused.Kind.TOO_LARGE,
-                  "The body has more than "
-                      + (context.request().path().equals(LoginRoutes.PATH)
-                          ? LoginRoutes.MAX_BODY_BYTES
-                          : DashboardSettings.MAX_MESSAGE_BYTES)
-                      + " bytes, which is the limit.")
-              : Refused.badRequest("The request can't be understood."));
+      Answers.refuse(context, Refused.badRequest("The request can't be understood."));
     }
   }
 }

@@ -1,10 +1,14 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.Claim;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.login.Session;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
 import java.util.LinkedHashSet;
@@ -16,9 +20,9 @@ import java.util.function.Function;
 /**
  * One browser: the views that it has opened, and how it keeps up with them.
  *
- * <p>Changes that it doesn't read in time are left out. Nothing more is read from it meanwhile.
- * Once it has read everything, it gets the whole state of the views of which it has missed a
- * change.
+ * <p>Changes that it doesn't read in time are left out. Once it has read everything, it gets the
+ * whole state of the views of which it has missed a change. Its socket is closed if its unread
+ * answers fill its user's share of the memory.
  */
 final class Viewer {
   static final int MAX_VIEWS = 32;
@@ -26,7 +30,14 @@ final class Viewer {
   /** More than this is written only in one piece. */
   private static final int MAX_UNREAD_BYTES = 256 * 1024;
 
+  /** So that many small frames count too. */
+  private static final int BYTES_OF_FRAME = 256;
+
+  /** Of the errors with which Vert.x answers malformed messages by itself. */
+  private static final int MAX_ERROR_CHARS = 16 * 1024;
+
   private final SockJSSocket socket;
+  private final Admission admission;
   private final Set<String> views = new LinkedHashSet<>();
   private final Set<String> missed = new LinkedHashSet<>();
   private final Function<String, JsonObject> whole;
@@ -38,7 +49,8 @@ final class Viewer {
   /**
    * @param whole gives the whole state of an open view
    */
-  Viewer(SockJSSocket socket, Function<String, JsonObject> whole) {
+  Viewer(SockJSSocket socket, Admission admission, Function<String, JsonObject> whole) {
+    this.admission = admission;
     this.caller = LoginRoutes.caller(socket.routingContext());
     this.session = LoginRoutes.session(socket.routingContext());
     this.socket = socket;
@@ -61,6 +73,21 @@ final class Viewer {
 
   void close() {
     socket.close();
+  }
+
+  /** SockJS keeps what it can't send to a browser that has no WebSocket, and doesn't poll. */
+  void closeIfErrorsPileUp() {
+    int expected = (int) Math.min(Integer.MAX_VALUE, unreadBytes + MAX_ERROR_CHARS);
+    if (!path().endsWith("/websocket") && socket.setWriteQueueMaxSize(expected).writeQueueFull()) {
+      close();
+    }
+  }
+
+  /**
+   * @throws Refused when the user's share of the memory has no room for the message
+   */
+  Claim claim(RequestKind kind, Buffer message) {
+    return admission.claim(socket.routingContext().request(), caller, kind, message);
   }
 
   /** The key of an open view. */
@@ -100,18 +127,22 @@ final class Viewer {
     }
   }
 
-  /** Writes the answer to a call. There are no more calls until the browser has read it. */
   void answer(JsonObject frame) {
     write(frame.toBuffer());
   }
 
+  /** Writes the answer to a call. */
+  void reply(String address, JsonObject answer) {
+    write(message(address, answer));
+  }
+
   /** A message about a view, as all browsers get it. */
   static Buffer frame(String view, JsonObject message) {
-    return new JsonObject()
-        .put("type", "rec")
-        .put("address", FeedsShell.addressOf(view))
-        .put("body", message)
-        .toBuffer();
+    return message(FeedsShell.addressOf(view), message);
+  }
+
+  private static Buffer message(String address, JsonObject body) {
+    return JsonObject.of("type", "rec", "address", address, "body", body).toBuffer();
   }
 
   /**
@@ -136,19 +167,21 @@ final class Viewer {
   }
 
   private void write(Buffer frame) {
-    unreadBytes += frame.length();
-    if (!waiting && unreadBytes > MAX_UNREAD_BYTES) {
-      waiting = true;
-      socket.pause();
+    HttpServerRequest opener = socket.routingContext().request();
+    int bytes = BYTES_OF_FRAME + frame.length();
+    if (unreadBytes + bytes > MAX_UNREAD_BYTES && !admission.hasRoom(opener, caller, bytes)) {
+      close();
+      return;
     }
-    socket.write(frame).onComplete(written -> onRead(frame.length()));
+    unreadBytes += bytes;
+    waiting |= unreadBytes > MAX_UNREAD_BYTES;
+    admission.write(opener, caller, frame, socket::write).onComplete(written -> onRead(bytes));
   }
 
   private void onRead(int bytes) {
     unreadBytes -= bytes;
     if (waiting && unreadBytes == 0) {
       waiting = false;
-      socket.resume();
       List<String> late = List.copyOf(missed);
       missed.clear();
       late.forEach(view -> show(view, frame(view, whole.apply(view))));

@@ -2,7 +2,11 @@ package io.gofka.node.metrics;
 
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
+import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.area.group.TopicLag;
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Refused;
 import io.gofka.log.message.MeasureLogs;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
@@ -11,6 +15,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -64,6 +69,7 @@ public final class MetricsVerticle extends BusVerticle {
       Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags,
       Function<ClusterImage, Optional<BrokerConfig>> settings) {}
 
+  private final Admission admission;
   private final HttpSettings settings;
   private final ReadinessShell readiness;
   private Optional<Parts> parts = Optional.empty();
@@ -72,8 +78,9 @@ public final class MetricsVerticle extends BusVerticle {
   private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
   private Optional<Proxies> refused = Optional.empty();
 
-  public MetricsVerticle(Bus bus, HttpSettings settings) {
+  public MetricsVerticle(Bus bus, Admission admission, HttpSettings settings) {
     super(bus);
+    this.admission = admission;
     this.settings = settings;
     this.readiness =
         new ReadinessShell(bus, () -> scrape().measures(MeasureLogs.WITHOUT_PARTITIONS));
@@ -114,9 +121,9 @@ public final class MetricsVerticle extends BusVerticle {
   public Future<?> start() {
     HttpServerOptions options = options(settings);
     server =
-        vertx
-            .createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options))
-            .requestHandler(this::answer);
+        admission.guard(
+            vertx.createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options)),
+            this::answer);
     return readiness
         .listen(handlers)
         .compose(listening -> server.listen())
@@ -222,15 +229,25 @@ public final class MetricsVerticle extends BusVerticle {
       end(request, 503, STARTING);
       return;
     }
-    scrape()
-        .text()
+    admission
+        .admit(
+            request, Caller.ANYBODY, RequestKind.LARGE_QUESTION, (none, claim) -> scrape().text())
+        .map(text -> Buffer.buffer(request.method().equals(HttpMethod.HEAD) ? "" : text))
+        .map(text -> admission.requireRoom(request, Caller.ANYBODY, text))
         .onSuccess(
             text -> {
               request.response().putHeader("Content-Type", MetricsText.CONTENT_TYPE);
-              end(request, 200, text);
+              admission.write(request, Caller.ANYBODY, text, request.response()::end);
             })
         .onFailure(
-            cause -> end(request, 503, "a part of the node doesn't answer: " + cause + '\n'));
+            cause -> {
+              if (cause instanceof Refused busy) {
+                Admission.announce(request, busy);
+                end(request, busy.kind().status(), busy.getMessage() + '\n');
+              } else {
+                end(request, 503, "a part of the node doesn't answer: " + cause + '\n');
+              }
+            });
   }
 
   private ScrapeShell scrape() {

@@ -1,6 +1,7 @@
 package io.gofka.node.metrics;
 
 import io.gofka.common.Loggers;
+import io.gofka.dashboard.admission.Admission;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -12,19 +13,21 @@ import org.slf4j.Logger;
 public final class RegistryPortVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(RegistryPortVerticle.class);
 
+  private final Admission admission;
   private final HttpServerOptions options;
   private final Handler<HttpServerRequest> registry;
 
-  public RegistryPortVerticle(HttpServerOptions options, Handler<HttpServerRequest> registry) {
+  public RegistryPortVerticle(
+      Admission admission, HttpServerOptions options, Handler<HttpServerRequest> registry) {
+    this.admission = admission;
     this.options = options;
     this.registry = registry;
   }
 
   @Override
   public Future<?> start() {
-    return vertx
-        .createHttpServer(options)
-        .requestHandler(registry)
+    return admission
+        .guard(vertx.createHttpServer(options), registry)
         .listen()
         .onSuccess(
             server ->

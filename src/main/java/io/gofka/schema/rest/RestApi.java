@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -158,6 +159,38 @@ public final class RestApi {
             start ->
                 new RestApi(vertx, registry, new RestRequest(uri, body), client, clusterId)
                     .route(method));
+  }
+
+  /** Each route as its method and path, with * for any one part. */
+  public static List<String> routes() {
+    return ROUTES.stream()
+        .map(route -> route.method + " /" + String.join("/", route.path))
+        .toList();
+  }
+
+  /**
+   * What a request wants to do with its body, as far as its method and path tell. Empty if its
+   * route takes no body.
+   */
+  public static Optional<BodyUse> bodyUse(String method, String uri) {
+    RestRequest asked = new RestRequest(uri, Buffer.buffer());
+    List<String> path = asked.path();
+    if (!List.of("POST", "PUT").contains(method)
+        || path.isEmpty()
+        || ROUTES.stream().noneMatch(route -> route.method.equals(method) && route.matches(path))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (path.get(0)) {
+          case "config" -> new BodyUse(BodyUse.Action.SET_CONFIG, asked.scope());
+          case "mode" -> new BodyUse(BodyUse.Action.SET_MODE, asked.scope());
+          default ->
+              new BodyUse(
+                  path.get(0).equals("subjects") && path.size() == 3
+                      ? BodyUse.Action.REGISTER
+                      : BodyUse.Action.COMPARE,
+                  Optional.of(asked.subject()));
+        });
   }
 
   public static JsonObject error(RegistryException refusal) {

@@ -52,7 +52,7 @@ class ProxyProducerTest {
             ProxyBody.Format.JSON,
             Buffer.buffer("{\"records\":[{\"partition\":0},{\"partition\":1}]}"));
 
-    Refused refused = assertThrows(Refused.class, () -> producer.send(request).await());
+    Refused refused = assertThrows(Refused.class, () -> producer.send(request, null).await());
 
     assertEquals(50003, ProxyCodes.of(refused));
     assertTrue(refused.getMessage().startsWith("Nothing was written. Partition 1 has no leader."));

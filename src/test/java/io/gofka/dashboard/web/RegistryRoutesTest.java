@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.node.TestVertx;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.audit.AuditLog;
@@ -244,7 +245,7 @@ class RegistryRoutesTest {
       register(
           "admin", name, JsonObject.of("schema", schema.put("doc", "x".repeat(800_000)).encode()));
     }
-    String tooLarge = " ".repeat(RegistryRoutes.MAX_BODY_BYTES + 1);
+    String tooLarge = " ".repeat(RequestKind.SCHEMA.maxBodyBytes() + 1);
 
     String both = as("admin", "GET", "/schemas?subjectPrefix=Large", "").body();
     assertEquals(2, new JsonArray(both).size());

@@ -161,7 +161,7 @@ class RestProxyRoutesTest {
   @InLongRuns
   void largestRequestsKeepTheirOrderAndReleaseTheirMemory() {
     create("many", "");
-    for (int first = 0; first < 40_000; first += 10_000) {
+    for (int first = 0; first < 300_000; first += 10_000) {
       List<Integer> numbers = IntStream.range(first, first + 10_000).boxed().toList();
       var offsets =
           send(
@@ -173,7 +173,7 @@ class RestProxyRoutesTest {
       assertEquals(numbers, offsets.stream().map(entry -> entry.getInteger("offset")).toList());
     }
     assertEquals(
-        IntStream.range(0, 40_000).mapToObj(number -> "null " + number).toList(),
+        IntStream.range(0, 300_000).mapToObj(number -> "null " + number).toList(),
         stored("many", 0));
   }
 
@@ -289,13 +289,12 @@ class RestProxyRoutesTest {
     ExecutorService threads = Executors.newCachedThreadPool();
     Callable<String> request = () -> post("bob", "/topics/slow/partitions/0", "json", body).body();
     StringBuilder answers = new StringBuilder();
-    for (var answer : threads.invokeAll(Collections.nCopies(4, request))) {
+    for (var answer : threads.invokeAll(Collections.nCopies(12, request))) {
       answers.append(answer.get());
     }
     threads.shutdown();
 
-    assertTrue(
-        answers.indexOf("Nothing was written: too many records") >= 0, "a request is refused");
+    assertTrue(answers.indexOf("Nothing was done") >= 0, "a request is refused");
     assertTrue(answers.indexOf("It can still be written") >= 0, "a record is unconfirmed");
     assertEquals(0, send("slow/partitions/1", "json", "{'value':1}").get(0).getInteger("offset"));
   }

@@ -3,6 +3,7 @@ package io.gofka.dashboard.web;
 import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.dashboard.DashboardSettings;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
@@ -14,6 +15,7 @@ import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.node.TestVertx;
+import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -48,6 +50,10 @@ final class TestSite implements AutoCloseable {
   }
 
   TestSite(boolean commands, LoginsShell logins) {
+    this(commands, logins, new Admission(256 << 20, Hang.NEVER_MS));
+  }
+
+  TestSite(boolean commands, LoginsShell logins, Admission admission) {
     List<ViewType> views =
         List.of(
             ViewType.shared("state", Permission.DESCRIBE_ALL, 250, query -> state::get),
@@ -106,22 +112,20 @@ final class TestSite implements AutoCloseable {
             request -> Future.failedFuture(new Refused("There is nothing to delete.")));
     server =
         await(
-            vertx
-                .createHttpServer(
-                    new HttpServerOptions()
-                        .setHttp2ClearTextEnabled(false)
-                        .setSendBufferSize(SEND_BUFFER_BYTES)
-                        .setMaxWebSocketFrameSize(DashboardSettings.MAX_MESSAGE_BYTES))
-                .requestHandler(
+            admission
+                .guard(
+                    vertx.createHttpServer(
+                        new HttpServerOptions()
+                            .setHttp2ClearTextEnabled(false)
+                            .setSendBufferSize(SEND_BUFFER_BYTES)
+                            .setMaxWebSocketMessageSize(DashboardSettings.MAX_MESSAGE_BYTES)
+                            .setMaxWebSocketFrameSize(DashboardSettings.MAX_MESSAGE_BYTES)),
                     Site.router(
                         vertx,
+                        admission,
                         new FeedsShell(vertx, views, watched -> {}),
                         views,
-                        new CallsShell(
-                            vertx,
-                            List.of(echo, change, refuse),
-                            logins.permissions(),
-                            logins.audit()),
+                        new CallsShell(List.of(echo, change, refuse), logins.audit()),
                         new Rights(commands),
                         Set.of(),
                         "/tools/kafka",

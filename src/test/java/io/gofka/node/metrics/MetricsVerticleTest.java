@@ -10,6 +10,7 @@ import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
 import io.gofka.common.DiskHealth;
 import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.dashboard.admission.Admission;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs.Condition;
@@ -50,7 +51,7 @@ class MetricsVerticleTest {
   private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final MetricsVerticle verticle =
-      new MetricsVerticle(bus, new HttpSettings("127.0.0.1", 0));
+      new MetricsVerticle(bus, new Admission(), new HttpSettings("127.0.0.1", 0));
   private volatile boolean offline;
   private volatile Verdict verdict = Verdict.CONFIRMED;
 
@@ -224,7 +225,8 @@ class MetricsVerticleTest {
 
   @Test
   void nodeThatIsStartingIsLiveButNotReady() throws Exception {
-    MetricsVerticle starting = new MetricsVerticle(bus, new HttpSettings("127.0.0.1", 0));
+    MetricsVerticle starting =
+        new MetricsVerticle(bus, new Admission(), new HttpSettings("127.0.0.1", 0));
     await(vertx.deployVerticle(starting));
     assertEquals(200, ask(starting, "GET", "/health/live").statusCode());
     for (String path : List.of("/health/ready", "/metrics", "/")) {
@@ -287,7 +289,8 @@ class MetricsVerticleTest {
   /** A check with a mistaken address must fail, and not find the page of the dashboard. */
   @Test
   void besideMetricsAndHealthThereIsNoPage() throws Exception {
-    MetricsVerticle withPage = new MetricsVerticle(bus, new HttpSettings("127.0.0.1", 0));
+    MetricsVerticle withPage =
+        new MetricsVerticle(bus, new Admission(), new HttpSettings("127.0.0.1", 0));
     await(vertx.deployVerticle(withPage));
     await(
         withPage.serve(

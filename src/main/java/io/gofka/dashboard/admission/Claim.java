@@ -1,0 +1,66 @@
+package io.gofka.dashboard.admission;
+
+import io.gofka.dashboard.call.Refused;
+
+/** The part of a user's share that a request, an answer or a connection holds. */
+public final class Claim {
+  private final HttpBudget budget;
+  private final String user;
+  private long heldBytes;
+
+  Claim(HttpBudget budget, String user) {
+    this.budget = budget;
+    this.user = user;
+  }
+
+  /** The refusal of a request for which the user's share has no room. */
+  static Refused busy() {
+    return new Refused(
+        Refused.Kind.BUSY,
+        "Nothing was done: the requests and answers under way take all the memory that this node"
+            + " has for you. Try again in a second, with fewer requests at once.");
+  }
+
+  /**
+   * Claims more memory, but no more than a single request may have.
+   *
+   * @throws Refused when the user's share has no room
+   */
+  public void grow(long bytes) {
+    require(Math.min(heldBytes + bytes, budget.maxClaimBytes()));
+  }
+
+  /** Moves the memory to a claim that outlives the request. Its taker must release it. */
+  public Claim handOver() {
+    Claim next = new Claim(budget, user);
+    next.set(heldBytes);
+    release();
+    return next;
+  }
+
+  public void release() {
+    set(0);
+  }
+
+  void require(long bytes) {
+    if (!trySet(bytes)) {
+      throw busy();
+    }
+  }
+
+  boolean trySet(long bytes) {
+    boolean fits = bytes <= heldBytes || budget.hasRoom(user, bytes - heldBytes);
+    if (fits) {
+      set(bytes);
+    }
+    return fits;
+  }
+
+  /** For memory that is taken already. */
+  void set(long bytes) {
+    if (bytes != heldBytes) {
+      budget.add(user, bytes - heldBytes);
+      heldBytes = bytes;
+    }
+  }
+}

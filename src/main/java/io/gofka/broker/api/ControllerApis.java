@@ -47,18 +47,21 @@ public final class ControllerApis {
         ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(node, loggers));
     AclApis.register(apis, node);
     apis.register(ApiKey.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotasHandler(node));
-    apis.register(ApiKey.ALTER_CLIENT_QUOTAS, ForwardingHandler.alterClientQuotas(node));
+    apis.registerLazily(
+        ApiKey.ALTER_CLIENT_QUOTAS, () -> ForwardingHandler.alterClientQuotas(node));
     apis.register(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(node));
     apis.register(ApiKey.DESCRIBE_QUORUM, new DescribeQuorumHandler(node));
-    apis.register(ApiKey.ADD_RAFT_VOTER, ForwardingHandler.addRaftVoter(node));
-    apis.register(ApiKey.REMOVE_RAFT_VOTER, ForwardingHandler.removeRaftVoter(node));
-    apis.register(ApiKey.UNREGISTER_BROKER, ForwardingHandler.unregisterBroker(node));
-    apis.register(ApiKey.UNREGISTER_CONTROLLER, ForwardingHandler.unregisterController(node));
+    apis.registerLazily(ApiKey.ADD_RAFT_VOTER, () -> ForwardingHandler.addRaftVoter(node));
+    apis.registerLazily(ApiKey.REMOVE_RAFT_VOTER, () -> ForwardingHandler.removeRaftVoter(node));
+    apis.registerLazily(ApiKey.UNREGISTER_BROKER, () -> ForwardingHandler.unregisterBroker(node));
+    apis.registerLazily(
+        ApiKey.UNREGISTER_CONTROLLER, () -> ForwardingHandler.unregisterController(node));
     UserApis.register(apis, node);
     apis.register(ApiKey.UPDATE_FEATURES, new UpdateFeaturesHandler(node));
     apis.register(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(node));
-    apis.register(
-        ApiKey.ALTER_PARTITION_REASSIGNMENTS, ForwardingHandler.alterPartitionReassignments(node));
+    apis.registerLazily(
+        ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+        () -> ForwardingHandler.alterPartitionReassignments(node));
     apis.register(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(node));
   }
 }

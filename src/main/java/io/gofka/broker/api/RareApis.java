@@ -40,65 +40,81 @@ import io.gofka.broker.api.transaction.DescribeTransactionsHandler;
 import io.gofka.broker.api.transaction.ListTransactionsHandler;
 import io.gofka.log.message.LogDirs;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.ApiMessage;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** The APIs that many brokers never get a request for. A start loads none of their handlers. */
 final class RareApis {
+  /** Mirrors and restores add their own handlers. */
+  private static final Set<ApiKey> OF_OTHER_PACKAGES =
+      EnumSet.of(
+          ApiKey.ALTER_MIRROR,
+          ApiKey.DESCRIBE_MIRRORS,
+          ApiKey.PROMOTE_MIRROR,
+          ApiKey.UPDATE_RESTORE,
+          ApiKey.WRITE_RESTORE,
+          ApiKey.HOLD_COMMITS);
+
   private RareApis() {}
 
+  /**
+   * Registers each API of brokers that has no handler yet. All keys share one lambda, because each
+   * lambda is a class that the start has to load.
+   */
   static void register(ApiRegistry apis, BrokerContext broker, LogDirs logDirs) {
-    apis.registerLazily(ApiKey.DELETE_RECORDS, () -> new DeleteRecordsHandler(broker));
-    apis.registerLazily(
-        ApiKey.DESCRIBE_LOG_DIRS, () -> new DescribeLogDirsHandler(broker, logDirs));
-    apis.registerLazily(
-        ApiKey.ALTER_REPLICA_LOG_DIRS, () -> new AlterReplicaLogDirsHandler(broker, logDirs));
-    apis.registerLazily(ApiKey.DESCRIBE_PRODUCERS, () -> new DescribeProducersHandler(broker));
-    apis.registerLazily(
-        ApiKey.DESCRIBE_TRANSACTIONS, () -> new DescribeTransactionsHandler(broker));
-    apis.registerLazily(ApiKey.LIST_TRANSACTIONS, () -> new ListTransactionsHandler(broker));
-    apis.registerLazily(
-        ApiKey.INITIALIZE_SHARE_GROUP_STATE, () -> new InitializeShareGroupStateHandler(broker));
-    apis.registerLazily(
-        ApiKey.READ_SHARE_GROUP_STATE, () -> new ReadShareGroupStateHandler(broker));
-    apis.registerLazily(
-        ApiKey.WRITE_SHARE_GROUP_STATE, () -> new WriteShareGroupStateHandler(broker));
-    apis.registerLazily(
-        ApiKey.DELETE_SHARE_GROUP_STATE, () -> new DeleteShareGroupStateHandler(broker));
-    apis.registerLazily(
-        ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, () -> new ReadShareGroupStateSummaryHandler(broker));
-    apis.registerLazily(ApiKey.LIST_CONFIG_RESOURCES, () -> new ListConfigResourcesHandler(broker));
-    apis.registerLazily(
-        ApiKey.DESCRIBE_TOPIC_PARTITIONS, () -> new DescribeTopicPartitionsHandler(broker));
-    apis.registerLazily(ApiKey.ELECT_BY_LOGS, () -> new ElectByLogsHandler(broker));
-    apis.registerLazily(ApiKey.CLAIM_BUCKET, () -> new ClaimBucketHandler(broker));
-    apis.registerLazily(ApiKey.EXPORT_METADATA, () -> new ExportMetadataHandler(broker));
-    apis.registerLazily(ApiKey.DESCRIBE_NODES, () -> new DescribeNodesHandler(broker));
-    apis.registerLazily(ApiKey.DESCRIBE_TIERS, () -> new DescribeTiersHandler(broker));
-    apis.registerLazily(ApiKey.RESTORE_TOPIC, () -> new RestoreTopicHandler(broker));
-    apis.registerLazily(ApiKey.VERIFY_TIER, () -> new VerifyTierHandler(broker));
-    apis.registerLazily(ApiKey.LIST_SET_ASIDE, () -> new ListSetAsideHandler(broker));
-    apis.registerLazily(ApiKey.READ_SET_ASIDE, () -> new ReadSetAsideHandler(broker));
-    apis.registerLazily(ApiKey.DELETE_SET_ASIDE, () -> new DeleteSetAsideHandler(broker));
-    apis.registerLazily(ApiKey.GIVE_UP_RECORDS, () -> new GiveUpRecordsHandler(broker));
-    apis.registerLazily(ApiKey.SCRUB_LOGS, () -> new ScrubLogsHandler(broker));
-    apis.registerLazily(ApiKey.DESCRIBE_DAMAGE, () -> new DescribeDamageHandler(broker));
-    apis.registerLazily(ApiKey.OFFSET_DELETE, () -> new OffsetDeleteHandler(broker));
-    apis.registerLazily(ApiKey.LIST_GROUPS, () -> new ListGroupsHandler(broker));
-    apis.registerLazily(ApiKey.DESCRIBE_GROUPS, () -> new DescribeGroupsHandler(broker));
-    apis.registerLazily(ApiKey.DELETE_GROUPS, () -> new DeleteGroupsHandler(broker));
-    apis.registerLazily(
-        ApiKey.CONSUMER_GROUP_DESCRIBE, () -> new ConsumerGroupDescribeHandler(broker));
-    apis.registerLazily(ApiKey.SHARE_GROUP_HEARTBEAT, () -> new ShareGroupHeartbeatHandler(broker));
-    apis.registerLazily(ApiKey.SHARE_GROUP_DESCRIBE, () -> new ShareGroupDescribeHandler(broker));
-    apis.registerLazily(
-        ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, () -> new DescribeShareGroupOffsetsHandler(broker));
-    apis.registerLazily(
-        ApiKey.ALTER_SHARE_GROUP_OFFSETS, () -> new AlterShareGroupOffsetsHandler(broker));
-    apis.registerLazily(
-        ApiKey.DELETE_SHARE_GROUP_OFFSETS, () -> new DeleteShareGroupOffsetsHandler(broker));
-    apis.registerLazily(
-        ApiKey.STREAMS_GROUP_DESCRIBE, () -> new StreamsGroupDescribeHandler(broker));
-    apis.registerLazily(
-        ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
-        () -> new StreamsGroupTopologyDescriptionUpdateHandler(broker));
+    for (ApiKey key : ApiKey.values()) {
+      if (key.onBroker() && apis.handler(key).isEmpty() && !OF_OTHER_PACKAGES.contains(key)) {
+        apis.registerLazily(key, () -> create(key, broker, logDirs));
+      }
+    }
+  }
+
+  @SuppressWarnings("unchecked") // A handler gets only the requests of its key.
+  private static ApiHandler<ApiMessage> create(ApiKey key, BrokerContext broker, LogDirs logDirs) {
+    ApiHandler<?> handler =
+        switch (key) {
+          case DELETE_RECORDS -> new DeleteRecordsHandler(broker);
+          case DESCRIBE_LOG_DIRS -> new DescribeLogDirsHandler(broker, logDirs);
+          case ALTER_REPLICA_LOG_DIRS -> new AlterReplicaLogDirsHandler(broker, logDirs);
+          case DESCRIBE_PRODUCERS -> new DescribeProducersHandler(broker);
+          case DESCRIBE_TRANSACTIONS -> new DescribeTransactionsHandler(broker);
+          case LIST_TRANSACTIONS -> new ListTransactionsHandler(broker);
+          case INITIALIZE_SHARE_GROUP_STATE -> new InitializeShareGroupStateHandler(broker);
+          case READ_SHARE_GROUP_STATE -> new ReadShareGroupStateHandler(broker);
+          case WRITE_SHARE_GROUP_STATE -> new WriteShareGroupStateHandler(broker);
+          case DELETE_SHARE_GROUP_STATE -> new DeleteShareGroupStateHandler(broker);
+          case READ_SHARE_GROUP_STATE_SUMMARY -> new ReadShareGroupStateSummaryHandler(broker);
+          case LIST_CONFIG_RESOURCES -> new ListConfigResourcesHandler(broker);
+          case DESCRIBE_TOPIC_PARTITIONS -> new DescribeTopicPartitionsHandler(broker);
+          case ELECT_BY_LOGS -> new ElectByLogsHandler(broker);
+          case CLAIM_BUCKET -> new ClaimBucketHandler(broker);
+          case EXPORT_METADATA -> new ExportMetadataHandler(broker);
+          case DESCRIBE_NODES -> new DescribeNodesHandler(broker);
+          case DESCRIBE_TIERS -> new DescribeTiersHandler(broker);
+          case RESTORE_TOPIC -> new RestoreTopicHandler(broker);
+          case VERIFY_TIER -> new VerifyTierHandler(broker);
+          case LIST_SET_ASIDE -> new ListSetAsideHandler(broker);
+          case READ_SET_ASIDE -> new ReadSetAsideHandler(broker);
+          case DELETE_SET_ASIDE -> new DeleteSetAsideHandler(broker);
+          case GIVE_UP_RECORDS -> new GiveUpRecordsHandler(broker);
+          case SCRUB_LOGS -> new ScrubLogsHandler(broker);
+          case DESCRIBE_DAMAGE -> new DescribeDamageHandler(broker);
+          case OFFSET_DELETE -> new OffsetDeleteHandler(broker);
+          case LIST_GROUPS -> new ListGroupsHandler(broker);
+          case DESCRIBE_GROUPS -> new DescribeGroupsHandler(broker);
+          case DELETE_GROUPS -> new DeleteGroupsHandler(broker);
+          case CONSUMER_GROUP_DESCRIBE -> new ConsumerGroupDescribeHandler(broker);
+          case SHARE_GROUP_HEARTBEAT -> new ShareGroupHeartbeatHandler(broker);
+          case SHARE_GROUP_DESCRIBE -> new ShareGroupDescribeHandler(broker);
+          case DESCRIBE_SHARE_GROUP_OFFSETS -> new DescribeShareGroupOffsetsHandler(broker);
+          case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsHandler(broker);
+          case DELETE_SHARE_GROUP_OFFSETS -> new DeleteShareGroupOffsetsHandler(broker);
+          case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeHandler(broker);
+          case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
+              new StreamsGroupTopologyDescriptionUpdateHandler(broker);
+          default -> throw new IllegalStateException(key + " has no handler");
+        };
+    return (ApiHandler<ApiMessage>) handler;
   }
 }

@@ -18,7 +18,7 @@ public final class AclApis {
   private AclApis() {}
 
   public static void register(ApiRegistry apis, BrokerContext node) {
-    apis.register(ApiKey.DESCRIBE_ACLS, new DescribeAclsHandler(node));
+    apis.registerLazily(ApiKey.DESCRIBE_ACLS, () -> new DescribeAclsHandler(node));
     apis.register(ApiKey.CREATE_ACLS, new CreateAclsHandler(node));
     apis.register(ApiKey.DELETE_ACLS, new DeleteAclsHandler(node));
   }

@@ -161,13 +161,6 @@ public final class RestApi {
                     .route(method));
   }
 
-  /** Each route as its method and path, with * for any one part. */
-  public static List<String> routes() {
-    return ROUTES.stream()
-        .map(route -> route.method + " /" + String.join("/", route.path))
-        .toList();
-  }
-
   /**
    * What a request wants to do with its body, as far as its method and path tell. Empty if its
    * route takes no body.

@@ -36,6 +36,9 @@
  * cluster through {@code ClientAnswers}: with {@code ask} for a question, and with {@code change}
  * for a request whose outcome is unknown after a timeout.
  *
+ * <p>A call that needs much more memory than its request's size tells says so with {@code
+ * Arguments.requireMemory}.
+ *
  * <p>The page itself is in the folder {@code webroot} at the top of the repository; {@code
  * js/app.js} lists its pages. They use calls and views by name, with {@code call} and {@code watch}
  * of {@code js/feed.js}.

@@ -7,6 +7,7 @@ public final class Claim {
   private final HttpBudget budget;
   private final String user;
   private long heldBytes;
+  private boolean released;
 
   Claim(HttpBudget budget, String user) {
     this.budget = budget;
@@ -30,6 +31,21 @@ public final class Claim {
     require(Math.min(heldBytes + bytes, budget.maxClaimBytes()));
   }
 
+  /**
+   * Raises the claim to what a request turns out to need.
+   *
+   * @throws Refused when the user's share has no room, or never has so much
+   */
+  public void raiseTo(long bytes) {
+    if (bytes > budget.maxClaimBytes()) {
+      throw new Refused(
+          Refused.Kind.TOO_LARGE,
+          "Nothing was done: this request needs %s bytes of memory, and this node gives a request %s. Send fewer records at once, or give the node more heap."
+              .formatted(bytes, budget.maxClaimBytes()));
+    }
+    require(Math.max(heldBytes, bytes));
+  }
+
   /** Moves the memory to a claim that outlives the request. Its taker must release it. */
   public Claim handOver() {
     Claim next = new Claim(budget, user);
@@ -38,7 +54,9 @@ public final class Claim {
     return next;
   }
 
+  /** Work that goes on after its request has timed out can't claim more. */
   public void release() {
+    released = true;
     set(0);
   }
 
@@ -49,7 +67,7 @@ public final class Claim {
   }
 
   boolean trySet(long bytes) {
-    boolean fits = bytes <= heldBytes || budget.hasRoom(user, bytes - heldBytes);
+    boolean fits = bytes <= heldBytes || (!released && budget.hasRoom(user, bytes - heldBytes));
     if (fits) {
       set(bytes);
     }

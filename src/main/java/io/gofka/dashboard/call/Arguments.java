@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 
 /** The fields of a request, checked against their description. */
 public final class Arguments {
@@ -15,9 +16,12 @@ public final class Arguments {
 
   private final Caller caller;
 
-  private Arguments(JsonObject values, Caller caller) {
+  private final LongConsumer memory;
+
+  private Arguments(JsonObject values, Caller caller, LongConsumer memory) {
     this.caller = caller;
     this.values = values;
+    this.memory = memory;
   }
 
   /**
@@ -43,7 +47,22 @@ public final class Arguments {
         throw Refused.badRequest(field.name() + " is missing.");
       }
     }
-    return new Arguments(values, caller);
+    return new Arguments(values, caller, bytes -> {});
+  }
+
+  /** The same fields, of a request whose memory counts against a budget. */
+  Arguments claiming(LongConsumer newMemory) {
+    return new Arguments(values, caller, newMemory);
+  }
+
+  /**
+   * For a call that makes much more of its request than the request's size tells. To be called on
+   * the loop of the HTTP server, before the memory is taken.
+   *
+   * @throws Refused when the caller's share has no room
+   */
+  public void requireMemory(long bytes) {
+    memory.accept(bytes);
   }
 
   private static Object read(Field field, Object value) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -86,11 +87,16 @@ public final class CallsShell {
     }
   }
 
-  /** Carries out a call. Fails with nothing but {@link Refused}. */
-  public Future<JsonObject> answer(Call call, JsonObject request, Caller caller) {
+  /**
+   * Carries out a call. Fails with nothing but {@link Refused}.
+   *
+   * @param memory see {@link Arguments#requireMemory}
+   */
+  public Future<JsonObject> answer(
+      Call call, JsonObject request, Caller caller, LongConsumer memory) {
     Future<JsonObject> answer;
     try {
-      Arguments asked = Arguments.of(call.fields(), request, caller);
+      Arguments asked = Arguments.of(call.fields(), request, caller).claiming(memory);
       call.permission().check(caller, asked::optionalText);
       answer = call.answer().apply(asked);
     } catch (RuntimeException refused) {

@@ -330,7 +330,7 @@ final class Bridge {
     Optional<String> reply = Optional.ofNullable(message.getString("replyAddress"));
     Claim claim = viewer.claim(HttpApi.kindOf(call), message.toBuffer());
     calls
-        .answer(call, body, viewer.caller())
+        .answer(call, body, viewer.caller(), claim::raiseTo)
         .andThen(done -> claim.release())
         .onComplete(
             answer -> reply.ifPresent(to -> viewer.reply(to, answer)),

@@ -108,7 +108,8 @@ final class HttpApi {
         caller,
         kind,
         (body, claim) ->
-            calls.answer(call, withUrl(fields(request, body), context, found), caller));
+            calls.answer(
+                call, withUrl(fields(request, body), context, found), caller, claim::raiseTo));
   }
 
   static RequestKind kindOf(Call call) {

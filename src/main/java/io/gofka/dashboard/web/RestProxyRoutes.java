@@ -80,7 +80,10 @@ record RestProxyRoutes(
           var records =
               new ProxyProducer.Request(caller, to.topic(), to.partition(), to.format(), body);
           return calls.answer(
-              PRODUCE.answering(allowed -> producer.send(records, claim)), fields, caller);
+              PRODUCE.answering(allowed -> producer.send(records, claim)),
+              fields,
+              caller,
+              claim::raiseTo);
         });
   }
 

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class TextPiece implements RecordInput {
   /** Records can be much larger than their rows, since each record repeats the header's names. */
-  private static final int MAX_BYTES = 4 << 20;
+  public static final int MAX_BYTES = 4 << 20;
 
   private static final int MAX_RECORDS = 5_000;
   private static final Pattern CSV_LINE_END = Pattern.compile("\r\n|\n|\r(?!\\z)");

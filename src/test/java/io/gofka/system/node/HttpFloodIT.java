@@ -231,6 +231,35 @@ class HttpFloodIT {
   }
 
   @Test
+  void smallRequestsThatMakeManyRecordsHoldOnlyTheirShare() throws IOException {
+    String series = "POST " + API + "/topics/orders/records";
+    String large = JsonObject.of("value", "x".repeat(900_000), "times", 1_000).encode();
+    Answer refusal = ask("ann", series, large);
+    assertEquals(413, refusal.status(), refusal.body());
+
+    String file = "POST " + API + "/topics/orders/file";
+    String csv = "x".repeat(700) + "\n" + "a\n".repeat(4_999);
+    for (var request :
+        List.of(
+            Map.entry(series, JsonObject.of("value", "x".repeat(5_000), "times", 1_000).encode()),
+            Map.entry(file, JsonObject.of("type", "csv", "text", csv).encode()))) {
+      String route = request.getKey();
+      String body = request.getValue();
+      for (int sender = 0; sender < SENDERS; sender++) {
+        connect().head(route, headers("ann", route, body.length())).write(body.substring(0, 1));
+      }
+      for (RawConnection sender : open) {
+        sender.write(body.substring(1));
+      }
+      for (RawConnection sender : open) {
+        Answer answer = sender.answer();
+        assertTrue(answer.status() == 200 || answer.status() == 429, answer.body());
+      }
+      closeAll();
+    }
+  }
+
+  @Test
   void readersWhoTakeNoAnswersHoldOnlyTheirShare() throws IOException {
     String route = "GET " + API + "/topics/orders/export?format=jsonl";
     assertTrue(ask("ann", route, "").body().length() > 900_000);

@@ -14,6 +14,7 @@ import io.gofka.platform.security.Operation;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.InputCheck;
 import io.gofka.tools.input.LineSchemas;
+import io.gofka.tools.input.TextPiece;
 import io.gofka.tools.input.TopicRules;
 import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
@@ -57,6 +58,7 @@ record FileCalls(DashboardContext context, WriteChecks checks, TopicSchemas sche
   private Future<ReadPiece> read(Arguments asked) {
     String topic = asked.text("topic");
     checks.ofTopic(asked.caller(), topic).ifPresent(FileCalls::refuse);
+    asked.requireMemory(TextPiece.MAX_BYTES); // Each record of a CSV row repeats the header.
     int partitions = checks.partitions(topic);
     Future<Optional<SchemaEncoder>> ofKey = schemas.encoder(asked, "key", "keyFormat");
     Future<Optional<SchemaEncoder>> ofValue = schemas.encoder(asked, "value", "format");

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 
 /** Sends records that were written in a form, and stored ones again. */
@@ -131,20 +132,28 @@ final class RecordCommands {
     return (partition.isEmpty()
             ? Future.<Void>succeededFuture()
             : leaders.require((int) partition.getAsLong(), UNDONE))
+        .compose(answers -> requireMemory(wanted, written, first + times - 1, times))
         .compose(
-            answers ->
-                schemas
-                    .context()
-                    .vertx()
-                    .executeBlocking(
-                        () ->
-                            LongStream.range(first, first + times)
-                                .mapToObj(
-                                    number ->
-                                        new Placed("record " + number, written.numbered(number)))
-                                .toList(),
-                        false))
+            room ->
+                onWorker(
+                    () ->
+                        LongStream.range(first, first + times)
+                            .mapToObj(
+                                number -> new Placed("record " + number, written.numbered(number)))
+                            .toList()))
         .compose(records -> send(wanted, records));
+  }
+
+  /** The last record of a series is the largest, because its number is the longest. */
+  private Future<?> requireMemory(Arguments wanted, WrittenRecord written, long last, long times) {
+    return times == 1
+        ? Future.succeededFuture()
+        : onWorker(() -> Sending.bytes(written.numbered(last)))
+            .andThen(size -> wanted.requireMemory(size.succeeded() ? times * size.result() : 0));
+  }
+
+  private <T> Future<T> onWorker(Callable<T> work) {
+    return schemas.context().vertx().executeBlocking(work, false);
   }
 
   private Future<JsonObject> send(Arguments wanted, List<Placed> records) {

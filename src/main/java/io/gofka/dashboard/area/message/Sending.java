@@ -77,7 +77,7 @@ final class Sending {
             .compose(written -> start());
   }
 
-  private static long bytes(NewRecord record) {
+  static long bytes(NewRecord record) {
     RecordToSend.EncodedRecord encoded = RecordToSend.of(record).encode(0);
     return length(encoded.key())
         + length(encoded.value())

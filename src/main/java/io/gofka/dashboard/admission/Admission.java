@@ -78,7 +78,7 @@ public final class Admission {
     }
     response.headersEndHandler(
         head -> {
-          guard.take(why -> false);
+          guard.onAnswer();
           request.resume();
         });
   }
@@ -104,13 +104,24 @@ public final class Admission {
         .andThen(done -> claim.release());
   }
 
+  /** Whether a body is so small that any sender may have it read, like the body of a login. */
+  public static boolean hasSmallBody(HttpServerRequest request) {
+    return !request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
+        && !waitsForContinue(request)
+        && declaredBytes(request) <= RequestKind.LOGIN.maxBodyBytes();
+  }
+
+  private static long declaredBytes(HttpServerRequest request) {
+    String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
+    return length == null ? 0 : Long.parseLong(length);
+  }
+
   private Future<Buffer> read(HttpServerRequest request, RequestKind kind, Claim claim) {
     if (kind.maxBodyBytes() == 0) {
       claim.require(kind.bytesFor(0, budget));
       return Future.succeededFuture(Buffer.buffer());
     }
-    String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-    long declaredBytes = length == null ? 0 : Long.parseLong(length);
+    long declaredBytes = declaredBytes(request);
     kind.requireSize(declaredBytes);
     claim.require(kind.bytesFor(declaredBytes, budget));
     Promise<Void> whole = Promise.promise();
@@ -217,7 +228,7 @@ public final class Admission {
   private static String user(HttpServerRequest request, Caller caller) {
     return caller.principal().equals(Principal.ANONYMOUS)
         ? host(request.connection())
-        : "user " + caller.principal().name();
+        : caller.principal().type() + ":" + caller.principal().name();
   }
 
   private static String host(HttpConnection connection) {

@@ -18,8 +18,8 @@ public final class Claim {
   static Refused busy() {
     return new Refused(
         Refused.Kind.BUSY,
-        "Nothing was done: the requests and answers under way take all the memory that this node"
-            + " has for you. Try again in a second, with fewer requests at once.");
+        "Nothing was done: other requests and unread answers leave too little of this node's memory"
+            + " for this request. Try again in a second.");
   }
 
   /**

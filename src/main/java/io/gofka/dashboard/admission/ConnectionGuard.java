@@ -6,8 +6,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
@@ -18,6 +21,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameEncoder;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
@@ -32,6 +37,18 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   /** Vert.x answers pings and malformed messages by itself, whether or not the peer reads. */
   private static final int BYTES_OF_OWN_ANSWER = 512;
 
+  private static final int BYTES_OF_REQUEST = 1 << 10;
+  private static final int BYTES_OF_HEADER = 128;
+  private static final int MAX_HEADERS = 200;
+
+  /**
+   * The decoder gets a read in parts of this size. The part that ends a message may hide the begin
+   * of the next message.
+   */
+  private static final int MAX_PART_BYTES = 8 << 10;
+
+  private static final int MAX_PART_LINES = 32;
+
   private final Channel channel;
   private final HttpBudget budget;
   private final Deadline arrival;
@@ -41,7 +58,9 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   // The request or message that is arriving.
   private long arrivedBytes;
   private long undecodedBytes;
-  private long values;
+  private long undecodedLines;
+  private long headBytes;
+  private JsonSize size = new JsonSize();
   private boolean fragmented;
 
   // The body of the current request, until a route takes it.
@@ -49,6 +68,10 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   private long waitingBytes;
   private boolean dropped;
   private Predicate<Refused> reader = why -> false;
+
+  // The heads of the requests that have no answer yet.
+  private final Queue<Long> heads = new ArrayDeque<>();
+  private long headsBytes;
 
   private long ownAnswersBytes;
 
@@ -93,6 +116,12 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     return !dropped;
   }
 
+  /** The current request is being answered, so the rest of its body is discarded. */
+  void onAnswer() {
+    headsBytes -= heads.isEmpty() ? 0 : heads.remove();
+    take(why -> false);
+  }
+
   /** The messages of a WebSocket count for its user. */
   void openSocketFor(String user) {
     take(why -> false);
@@ -103,13 +132,30 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   private final class BeforeDecoder extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-      int bytes = message instanceof ByteBuf read ? read.readableBytes() : 0;
+      ByteBuf read = (ByteBuf) message;
+      while (read.isReadable() && channel.isActive()) {
+        context.fireChannelRead(nextPart(read));
+        if (channel.isActive()) {
+          afterRead();
+        }
+      }
+      read.release();
+    }
+
+    private ByteBuf nextPart(ByteBuf read) {
+      int limit = Math.min(read.writerIndex(), read.readerIndex() + MAX_PART_BYTES);
+      int end = read.readerIndex();
+      int lines = 0;
+      while (end < limit && lines < MAX_PART_LINES) {
+        int lineEnd = isSocket() ? -1 : read.indexOf(end, limit, (byte) '\n');
+        lines += lineEnd < 0 ? 0 : 1;
+        end = lineEnd < 0 ? limit : lineEnd + 1;
+      }
+      int bytes = end - read.readerIndex();
       arrivedBytes += bytes;
       undecodedBytes += bytes;
-      context.fireChannelRead(message);
-      if (channel.isActive()) {
-        afterRead();
-      }
+      undecodedLines += lines;
+      return read.readRetainedSlice(bytes);
     }
   }
 
@@ -130,7 +176,9 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
 
   /** The buffers of the decoders grow by doubling. */
   private long neededBytes() {
-    return Math.max(0, 2 * undecodedBytes + waitingBytes + ownAnswersBytes - FREE_BYTES);
+    long undecoded = 2 * undecodedBytes + BYTES_OF_HEADER * undecodedLines;
+    long decoded = Math.max(headBytes, headsBytes) + waitingBytes;
+    return Math.max(0, undecoded + decoded + ownAnswersBytes - FREE_BYTES);
   }
 
   @Override
@@ -139,6 +187,10 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
       onFrame(frame);
     } else {
       undecodedBytes = 0;
+      undecodedLines = 0;
+      if (message instanceof HttpRequest head) {
+        onHead(head);
+      }
       if (message instanceof HttpContent part && waiting != null) {
         waitingBytes += part.content().readableBytes();
       }
@@ -153,6 +205,20 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     }
   }
 
+  private void onHead(HttpRequest head) {
+    headBytes = BYTES_OF_REQUEST + head.uri().length();
+    head.headers()
+        .iteratorCharSequence()
+        .forEachRemaining(
+            line ->
+                headBytes += BYTES_OF_HEADER + line.getKey().length() + line.getValue().length());
+    heads.add(headBytes);
+    headsBytes += headBytes;
+    if (head.headers().entries().size() > MAX_HEADERS) {
+      head.setDecoderResult(DecoderResult.failure(new TooLongHttpHeaderException()));
+    }
+  }
+
   private void onFrame(WebSocketFrame frame) {
     if (!channel.isWritable()) {
       ownAnswersBytes += BYTES_OF_OWN_ANSWER;
@@ -161,9 +227,9 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
         || frame instanceof BinaryWebSocketFrame
         || frame instanceof ContinuationWebSocketFrame) {
       fragmented = !frame.isFinalFragment();
-      values += RequestKind.countValues(frame.content().nioBuffer());
+      size.add(frame.content().nioBuffer());
     }
-    if (values > RequestKind.maxValues(budget)) {
+    if (size.values() > RequestKind.maxValues(budget)) {
       close(WebSocketCloseStatus.MESSAGE_TOO_BIG);
     } else if (!fragmented) {
       onArrived();
@@ -174,7 +240,9 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     arrival.stop();
     arrivedBytes = 0;
     undecodedBytes = 0;
-    values = 0;
+    undecodedLines = 0;
+    headBytes = 0;
+    size = new JsonSize();
     claim.trySet(neededBytes());
   }
 
@@ -183,7 +251,7 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     var late =
         new Refused(
             Refused.Kind.TOO_SLOW,
-            "Nothing was done: the body arrived too slowly. Send it again at once, or in smaller"
+            "Nothing was done: the body arrived too slowly. Send it again without pauses, or in smaller"
                 + " requests.");
     if (!reader.test(late)) {
       close(WebSocketCloseStatus.POLICY_VIOLATION);
@@ -205,19 +273,21 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    arrival.stop();
     departure.stop();
-    arrivedBytes = 0;
-    undecodedBytes = 0;
-    ownAnswersBytes = 0;
+    onArrived();
+    claim.release();
     Predicate<Refused> last = reader;
     take(why -> false);
     last.test(Admission.incomplete());
     context.fireChannelInactive();
   }
 
+  private boolean isSocket() {
+    return channel.pipeline().get(WebSocketFrameEncoder.class) != null;
+  }
+
   private void close(WebSocketCloseStatus status) {
-    if (channel.pipeline().get(WebSocketFrameEncoder.class) != null) {
+    if (isSocket()) {
       var unused = channel.writeAndFlush(new CloseWebSocketFrame(status));
     }
     close();

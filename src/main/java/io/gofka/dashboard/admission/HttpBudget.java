@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * The memory of all HTTP requests and answers under way. A user may hold half of what the other
- * users leave, so there is always room for another user.
+ * users leave, so no user can keep another user out.
  */
 final class HttpBudget {
   private final long limitBytes;
@@ -19,6 +19,11 @@ final class HttpBudget {
   /** The most that a single request may need. It leaves room for the user's open pages. */
   long maxClaimBytes() {
     return limitBytes / 16 * 7;
+  }
+
+  /** The most that a body counts by its size. It fits beside a user whose share is full. */
+  long maxBodyClaimBytes() {
+    return limitBytes / 5;
   }
 
   long usedBytes() {

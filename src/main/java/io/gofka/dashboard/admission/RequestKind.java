@@ -57,7 +57,7 @@ public enum RequestKind {
         this == LARGE_QUESTION
             ? Math.min(BYTES_OF_LARGE_QUESTION, budget.maxClaimBytes() / 16)
             : BYTES_OF_REQUEST;
-    return Math.min(withoutBody + COPIES_OF_BODY * bodyBytes, budget.maxClaimBytes() / 4 * 3);
+    return Math.min(withoutBody + COPIES_OF_BODY * bodyBytes, budget.maxBodyClaimBytes());
   }
 
   /**
@@ -66,8 +66,12 @@ public enum RequestKind {
    * @throws Refused when the body has too many values
    */
   long bytesFor(Buffer body, HttpBudget budget) {
-    long values = this == RECORDS ? 0 : countValues(ByteBuffer.wrap(body.getBytes()));
-    if (values > maxValues(budget)) {
+    long bytes = bytesFor(body.length(), budget);
+    if (this == RECORDS) {
+      return bytes;
+    }
+    JsonSize size = new JsonSize().add(ByteBuffer.wrap(body.getBytes()));
+    if (size.values() > maxValues(budget)) {
       throw new Refused(
           Refused.Kind.TOO_LARGE,
           "The body has more than "
@@ -75,20 +79,11 @@ public enum RequestKind {
               + " values, which is the limit for this node's heap. Send smaller requests, or give"
               + " the node more heap.");
     }
-    return Math.max(bytesFor(body.length(), budget), BYTES_OF_VALUE * values);
+    long values = Math.min(size.values() + size.valuesInTexts(), maxValues(budget));
+    return Math.max(bytes, BYTES_OF_VALUE * values);
   }
 
   static long maxValues(HttpBudget budget) {
     return budget.maxClaimBytes() / BYTES_OF_VALUE;
-  }
-
-  /** Also counts inside texts, because schemas and the rows of a file are parsed in turn. */
-  static int countValues(ByteBuffer json) {
-    int values = 0;
-    while (json.hasRemaining()) {
-      byte next = json.get();
-      values += next == '{' || next == '[' || next == ',' || next == ':' ? 1 : 0;
-    }
-    return values;
   }
 }

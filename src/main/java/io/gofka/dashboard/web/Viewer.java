@@ -131,9 +131,9 @@ final class Viewer {
     write(frame.toBuffer());
   }
 
-  /** Writes the answer to a call. */
+  /** Writes the answer to a call. Its call was admitted, so it needs room only behind others. */
   void reply(String address, JsonObject answer) {
-    write(message(address, answer));
+    write(message(address, answer), waiting);
   }
 
   /** A message about a view, as all browsers get it. */
@@ -167,9 +167,13 @@ final class Viewer {
   }
 
   private void write(Buffer frame) {
+    write(frame, unreadBytes + frame.length() > MAX_UNREAD_BYTES);
+  }
+
+  private void write(Buffer frame, boolean needsRoom) {
     HttpServerRequest opener = socket.routingContext().request();
     int bytes = BYTES_OF_FRAME + frame.length();
-    if (unreadBytes + bytes > MAX_UNREAD_BYTES && !admission.hasRoom(opener, caller, bytes)) {
+    if (needsRoom && !admission.hasRoom(opener, caller, bytes)) {
       close();
       return;
     }

@@ -1,12 +1,16 @@
 package io.gofka.node.metrics;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.Principal;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.Claim;
 import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.log.message.MeasureLogs;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
@@ -21,6 +25,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +79,7 @@ public final class MetricsVerticle extends BusVerticle {
   private final ReadinessShell readiness;
   private Optional<Parts> parts = Optional.empty();
   private HttpServer server;
+  private int lastScrapeChars;
   private Optional<UnaryOperator<HttpServerOptions>> tls = Optional.empty();
   private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
   private Optional<Proxies> refused = Optional.empty();
@@ -229,15 +235,15 @@ public final class MetricsVerticle extends BusVerticle {
       end(request, 503, STARTING);
       return;
     }
+    Caller scraper = scraper(request);
     admission
-        .admit(
-            request, Caller.ANYBODY, RequestKind.LARGE_QUESTION, (none, claim) -> scrape().text())
+        .admit(request, scraper, RequestKind.QUESTION, (none, claim) -> scrapeText(claim))
         .map(text -> Buffer.buffer(request.method().equals(HttpMethod.HEAD) ? "" : text))
-        .map(text -> admission.requireRoom(request, Caller.ANYBODY, text))
+        .map(text -> admission.requireRoom(request, scraper, text))
         .onSuccess(
             text -> {
               request.response().putHeader("Content-Type", MetricsText.CONTENT_TYPE);
-              admission.write(request, Caller.ANYBODY, text, request.response()::end);
+              admission.write(request, scraper, text, request.response()::end);
             })
         .onFailure(
             cause -> {
@@ -248,6 +254,17 @@ public final class MetricsVerticle extends BusVerticle {
                 end(request, 503, "a part of the node doesn't answer: " + cause + '\n');
               }
             });
+  }
+
+  /** Has a share of its own, so that other requests from its host don't hide the metrics. */
+  private static Caller scraper(HttpServerRequest request) {
+    InetAddress host = LoginsShell.host(request);
+    return new Caller(new Principal("Scraper", host.getHostAddress()), host, Permissions.ALL);
+  }
+
+  private Future<String> scrapeText(Claim claim) {
+    claim.grow(2L * lastScrapeChars);
+    return scrape().text().onSuccess(text -> lastScrapeChars = text.length());
   }
 
   private ScrapeShell scrape() {

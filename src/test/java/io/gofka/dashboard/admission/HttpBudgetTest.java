@@ -47,10 +47,20 @@ class HttpBudgetTest {
 
   @ParameterizedTest
   @EnumSource
-  void largestBodyFitsIntoASmallBudgetBesideAnOpenPage(RequestKind kind) {
+  void largestBodyFitsIntoASmallBudgetBesideAnOpenPageAndAGreedyUser(RequestKind kind) {
+    takeAll("eve");
     budget.add("ann", 256 << 10);
 
     assertTrue(budget.hasRoom("ann", kind.bytesFor(kind.maxBodyBytes(), budget)));
+  }
+
+  @Test
+  void textWithManyCommasCostsMoreButFits() {
+    Buffer body = Buffer.buffer("[\"\\\"" + "0,".repeat(300_000) + "\"]");
+
+    long bytes = RequestKind.CALL.bytesFor(body, budget);
+    assertTrue(bytes > RequestKind.CALL.bytesFor(body.length(), budget));
+    assertTrue(budget.hasRoom("ann", bytes));
   }
 
   @Test

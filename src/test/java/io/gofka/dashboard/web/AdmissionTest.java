@@ -67,13 +67,17 @@ class AdmissionTest {
     return connections.get(connections.size() - 1);
   }
 
-  /** A sender who pauses before the last byte of a large body. */
+  /** Two senders pause before the last byte of a large body. Returns the last sender. */
   private RawConnection fillShare() throws IOException {
-    RawConnection paused =
-        connect()
-            .head(CHANGE, JSON, "Content-Length: " + LARGE_BYTES)
-            .write(BODY + " ".repeat(LARGE_BYTES - BODY.length() - 1));
-    Await.until("the request is admitted", () -> usedBytes() > LARGE_BYTES);
+    RawConnection paused = null;
+    for (int sender = 1; sender <= 2; sender++) {
+      long bytes = sender * (BUDGET_BYTES / 5L);
+      paused =
+          connect()
+              .head(CHANGE, JSON, "Content-Length: " + LARGE_BYTES)
+              .write(BODY + " ".repeat(LARGE_BYTES - BODY.length() - 1));
+      Await.until("the request is admitted", () -> usedBytes() >= bytes);
+    }
     return paused;
   }
 
@@ -135,6 +139,14 @@ class AdmissionTest {
     assertEquals(413, refusal.status());
     assertTrue(refusal.body().contains("more heap"), refusal.body());
     assertTrue(connect().openSocket("").write(frame(values, true)).rest().contains("too big"));
+  }
+
+  @Test
+  void headWithVeryManyLinesIsRefused() throws IOException {
+    start(Hang.NEVER_MS);
+    String[] lines = Collections.nCopies(300, "a: b").toArray(String[]::new);
+
+    assertEquals(431, connect().head("GET /api/v1/echo/a", lines).answer().status());
   }
 
   @Test

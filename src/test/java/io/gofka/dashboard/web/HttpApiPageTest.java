@@ -45,7 +45,7 @@ class HttpApiPageTest {
       - **Errors** have a status from 400 on, and the body `{"error":{"code":…,"message":…}}`. The code is a Kafka error or the API's
         own, such as `CONFLICT`. After status 504, a command may have been done, wholly or in part. Status 503 names
         [the part of the cluster that is missing](command-line.md#when-a-part-of-the-cluster-is-missing).
-      - **Limits.** A body has up to 2 MiB. After status 429 or 408, [nothing was done](deploy.md#memory-for-http), and you can send the request again.
+      - **Limits.** A body of more than 2 MiB gets status 413. After status 429 or 408, [nothing was done](deploy.md#memory-for-http); send the request again, after the seconds in `Retry-After`.
       - **[Views](#views)** return what a page of the dashboard shows. The first view after a pause takes 1.5 s, until all nodes have reported.
       """;
 

@@ -17,6 +17,7 @@ import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -124,6 +125,7 @@ class HttpFloodIT {
 
   private void assertOthersAreServed() throws IOException {
     assertEquals(200, connect().head("GET /health/ready").answer().status());
+    assertEquals(200, connect().head("GET /metrics").answer().status());
     assertEquals(200, ask("ann", "GET " + API + "/topics", "").status());
   }
 
@@ -255,6 +257,27 @@ class HttpFloodIT {
         Answer answer = sender.answer();
         assertTrue(answer.status() == 200 || answer.status() == 429, answer.body());
       }
+      closeAll();
+    }
+  }
+
+  @Test
+  void headsOfStrangersHoldOnlyTheShareOfTheirHost() throws IOException {
+    String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
+    String lines = "a:b\r\n".repeat(6_000);
+    for (String head :
+        List.of(
+            start + lines + "Content-Length: 10\r\n\r\n",
+            start + lines,
+            start + "\r\n" + start + lines)) {
+      for (int sender = 0; sender < 900; sender++) {
+        try {
+          connect().write(head);
+        } catch (SocketException closed) {
+          assertTrue(node.isAlive(), log());
+        }
+      }
+      assertEquals(200, connect().head("GET /health/ready").answer().status());
       closeAll();
     }
   }

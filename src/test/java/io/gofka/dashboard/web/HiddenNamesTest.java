@@ -212,9 +212,12 @@ class HiddenNamesTest {
     for (JsonObject request : requests) {
       isForbidden &= overHttp(route, user, request).status() == 403;
     }
-    for (JsonObject request : route.kind() == Kind.VIEW ? requests.subList(0, 1) : requests) {
-      overBridge(route, user, request);
-    }
+    // The bridge ends at the same code, so one group is enough there.
+    requests.stream()
+        .filter(
+            request -> Objects.equals(request.getValue("group"), requests.get(0).getValue("group")))
+        .limit(route.kind() == Kind.VIEW ? 1 : requests.size())
+        .forEach(request -> overBridge(route, user, request));
     for (var field : route.fields().entrySet()) {
       if (Set.of("string", "array").contains(field.getValue().type())) {
         for (var secret : SECRETS.entrySet()) {

@@ -2,6 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { count, plural, size } from './format.js';
 import { copy, manual, state, timeAgo } from './parts.js';
+import { shellCommand } from './shell-command.js';
 
 const total = report => report.kept + report.expiring;
 
@@ -18,7 +19,7 @@ function offsets({ start, end }) {
 }
 
 function row(brokerId, folder) {
-  const command = `gofka set-aside print ${folder.name} --broker ${brokerId} --json`;
+  const command = shellCommand`gofka set-aside print ${folder.name} --broker ${brokerId} --json`;
   return html`<tr>
     <td class="folder"><span class="code">${folder.name}</span><br /><span class="quiet small">${folder.why}</span></td>
     <td>${folder.kept ? state('warn', 'kept') : 'expires'}</td>

@@ -7,6 +7,7 @@ import { closeForm, field, openForm } from '../form.js';
 import { plural, size, span } from '../format.js';
 import { gap } from '../gaps.js';
 import { toast } from '../parts.js';
+import { shellCommand } from '../shell-command.js';
 
 /** What a restore from the bucket can bring back; nothing unless the cluster promises it. */
 function outlook({ name, restore }) {
@@ -15,7 +16,7 @@ function outlook({ name, restore }) {
   if (!uploaded) return html`No record is uploaded, so none can be restored from the bucket.<br>`;
   const lost = notUploaded < 0 ? 'All other records are lost; they can’t be counted, because a leader doesn’t answer.'
     : notUploaded ? `Up to ${plural(notUploaded, 'record')} ${notUploaded === 1 ? 'isn’t uploaded, and is' : 'aren’t uploaded, and are'} lost.` : 'All records are uploaded.';
-  return html`Its uploaded records can be restored for ${span(delayMs / 1000)} with <code>gofka tiered restore ${name}</code>. ${lost}<br>`;
+  return html`Its uploaded records can be restored for ${span(delayMs / 1000)} with <code>${shellCommand`gofka tiered restore ${name}`}</code>. ${lost}<br>`;
 }
 
 export function open({ topic = '' }) {

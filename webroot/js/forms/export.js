@@ -22,7 +22,7 @@ export function open({ topic, query }) {
       failed: run?.format === format && run?.problem,
       text: run?.going ? `${plural(run.records, 'record')} so far. That is ${size(run.bytes)}.`
         : run && run.format === format ? `${plural(run.records, 'record')} ${run.records === 1 ? 'is' : 'are'} in the file. ${run.remark || `That is the whole result, ${size(run.bytes)}.`}${run.inexact ? ` ${run.inexact} To send the records again, choose “Exact CSV”.` : ''}`
-        : `The whole result is exported, up to ${size(MOST_BYTES)}. Partition by partition, the oldest first, with full values. ${format === 'csv' ? 'The file has the chosen columns, or else all parts of a record.' : `“Send file” and gofka produce ${format === 'jsonl' ? '--json' : '--csv'} read the file.`}`,
+        : `The whole result is exported, up to ${size(MOST_BYTES)}. Partition by partition, the oldest first, with full values. ${format === 'csv' ? 'The file has the chosen columns, or else all parts of a record.' : `“Send file” and ${format === 'jsonl' ? 'gofka produce --json' : 'gofka produce --csv'} read the file.`}`,
     }),
     send({ format }) {
       if (run?.going) run.stopped = true;

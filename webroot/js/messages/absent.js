@@ -8,6 +8,7 @@ import { bootstrap } from '../shell.js';
 import { sendButton } from '../topic.js';
 import { addressOfTransaction } from '../transaction.js';
 import { isFiltered, isTail, looks, messagesAt } from './query.js';
+import { shellCommand } from '../shell-command.js';
 
 const MOST_NAMED = 10;
 
@@ -46,7 +47,7 @@ export function gaps(name, query, found, isEmpty) {
 export function whyEmpty(name, topic, query, found) {
   const { total, records, held, deleted, offline = [] } = found;
   const all = html`<a class="btn" href=${messagesAt(name, looks(query))}>Show all records</a>`;
-  const send = (title, sentence) => (topic.mirror ? empty(isTail(query) ? title : 'No record is here.', `Only the mirror ${topic.mirror.name} writes to this topic.`, '', manual('mirror')) : empty(title, sentence, `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, [sendButton(name, topic), manual('dashboard#send-records')]));
+  const send = (title, sentence) => (topic.mirror ? empty(isTail(query) ? title : 'No record is here.', `Only the mirror ${topic.mirror.name} writes to this topic.`, '', manual('mirror')) : empty(title, sentence, shellCommand`echo hello | kcat -b ${bootstrap()} -t ${name} -P`, [sendButton(name, topic), manual('dashboard#send-records')]));
   if (isTail(query)) return send('Waiting for new records.', 'Send one from here, or from a terminal:');
   if (isFiltered(query) && records) {
     const wanted = [query.q && `contains “${query.q}”`, query.key && `has the key “${query.key}”`, query.filter && `matches ${query.filter}`].filter(Boolean).join(' and ');

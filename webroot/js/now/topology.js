@@ -7,6 +7,7 @@ import { gap, isRestricted } from '../gaps.js';
 import { css, empty, manual, ring, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { openMenu } from '../menu.js';
+import { shellCommand } from '../shell-command.js';
 
 /** By the letters of the view: class of the cell, and what it means. */
 const copies = {
@@ -129,7 +130,7 @@ export function topology(view) {
     <div class="quorum" ${css({ '--n': Math.min(controllers.length, 5) || 1 })}>${controllers.map(one => controller(one, view.term))}</div>
     ${rows ? html`<div class="gap"></div>` : wires(controllers, brokers)}
     <div class="nodes ${rows ? 'slims' : ''}" ${css({ '--n': Math.min(brokers.length, MOST_IN_ROW) || 1 })}>${brokers.map(rows ? row : broker)}</div>
-    ${view.topics || isRestricted() ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}
+    ${view.topics || isRestricted() ? legend : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t first -P`, html`<a class="btn main" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}
     ${view.moreTopics && !rows ? html`<p class="small quiet more"><a href="/topics">${plural(view.moreTopics, 'more topic')}</a></p>` : nothing}
   </div>`;
 }

@@ -4,6 +4,7 @@ import { call, now } from '../feed.js';
 import { clock } from '../format.js';
 import { health, loading, manual, sentences, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Doctor';
 
@@ -87,7 +88,7 @@ export function open(main) {
         </section>
         ${failure ? nothing : html`<section class="panel">${diagnosis ? findings() : loading(8)}</section>`}
         <p class="quiet">
-          If a client can’t connect, run <code>gofka doctor -b ${bootstrap()}</code> on its machine.
+          If a client can’t connect, run <code>${shellCommand`gofka doctor -b ${bootstrap()}`}</code> on its machine.
           ${manual('troubleshooting#ask-the-doctor')}
         </p>`,
       main,

@@ -14,6 +14,7 @@ import { css, empty, health, icon, manual, partition, state as stateWord, toast 
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
 import { withQuery } from '../topic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Flow';
 
@@ -101,7 +102,7 @@ export function open(main, place) {
   }
 
   const nothingHere = () => (scene.topic ? html`${health(undefined, `There is no topic ${scene.topic}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href="/flow">Show another topic</a></div>`
-    : html`${health(undefined, 'Nothing flows yet.', 'Records are kept in topics, and there is none.')}<section class="panel">${empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>`);
+    : html`${health(undefined, 'Nothing flows yet.', 'Records are kept in topics, and there is none.')}<section class="panel">${empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>`);
 
   const page = () => html`<section class="hero">${sentence()}<div class="bar actions">
       <label class="field"><span>Topic</span><select aria-label="Topic" .value=${scene.topic} @change=${event => go(withQuery('/flow', { ...query, topic: event.target.value, key: '' }))}>${scene.topics.map(name => html`<option ?selected=${name === scene.topic}>${name}</option>`)}</select></label>

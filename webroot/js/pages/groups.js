@@ -18,6 +18,7 @@ import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { StreamsApp } from '../streams/application.js';
 import { withQuery } from '../topic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Groups';
 
@@ -100,7 +101,7 @@ export function open(main, place) {
   const listing = () => html`${isLong() || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter('q', 'page')}></label>
       <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show, page: '' }))}>${name}</button>`)}</span></div>` : nothing}
     <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
-      : gap('groups') ? html`<p class="pad quiet">The brokers have listed no group.</p>` : empty('No group yet.', `${gap('chaos') ? 'Start' : 'Add one here, or start'} a consumer in a terminal:`, `kcat -b ${bootstrap()} -G my-group TOPIC`, html`${gap('chaos') ? nothing : html`<a class="btn" href="#group">Add group</a>`}${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
+      : gap('groups') ? html`<p class="pad quiet">The brokers have listed no group.</p>` : empty('No group yet.', `${gap('chaos') ? 'Start' : 'Add one here, or start'} a consumer in a terminal:`, shellCommand`kcat -b ${bootstrap()} -G my-group TOPIC`, html`${gap('chaos') ? nothing : html`<a class="btn" href="#group">Add group</a>`}${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
 
   const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}

@@ -11,6 +11,7 @@ import { isHeld, SteadyRows } from '../steady.js';
 import { partitions } from '../now/partitions.js';
 import { topology } from '../now/topology.js';
 import { traffic } from '../now/traffic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Now';
 
@@ -66,7 +67,7 @@ export function open(main, { query }) {
         <div class="stack fit">
           <section class="panel"><header><h2>Furthest behind</h2><a class="push small quiet" href="/groups">All groups</a></header>
             ${groups.length ? html`<ul class="rows" id="behind">${groups.map(laggard)}</ul>`
-              : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', `kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
+              : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', shellCommand`kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
           <section class="panel"><header><h2>What changed</h2>${newRows(steadyEvents, draw)}<a class="push small quiet" href="/events">All events</a></header>
             ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
         </div>

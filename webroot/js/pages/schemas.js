@@ -8,6 +8,7 @@ import { copy, empty, health, manual } from '../parts.js';
 import { addressOfSubject, levels, modes, types } from '../schemas.js';
 import { bootstrap } from '../shell.js';
 import { addressOf, withQuery } from '../topic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Schemas';
 
@@ -42,7 +43,7 @@ export function open(main, place) {
       <div class="bar actions">${topic ? html`<a class="btn" href="/schemas">All subjects</a>` : html`<a class="btn" href=${withQuery('#registry', settings)}>Settings</a>`}<a class="btn main" href=${register}>Register schema</a></div></section>
       ${found > 10 || q !== undefined ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" value=${q ?? ''} @input=${filter}></label>` : nothing}
       ${found || !q ? html`<section class="panel">${found ? table(rows) : empty('A subject holds the versions of a schema.', 'Serializers register their schemas by themselves. Add Avro, Protobuf or JSON Schema here, or from a terminal:',
-        `gofka schemas register ${topic ?? 'orders'}-value schema.avsc -b ${bootstrap()}`, manual('schemas#start'))}</section>` : nothing}
+        shellCommand`gofka schemas register ${topic ?? 'orders'}-value schema.avsc -b ${bootstrap()}`, manual('schemas#start'))}</section>` : nothing}
       ${pages > 1 ? html`<nav class="bar" aria-label="Pages of the list"><span class="quiet">Page ${count(page)} of ${count(pages)}</span>
         ${page > 1 ? html`<a class="btn tiny" href=${address({ page: page - 1 })}>Back</a>` : nothing}${page < pages ? html`<a class="btn tiny" href=${address({ page: page + 1 })}>Next</a>` : nothing}</nav>` : nothing}`;
   }

@@ -8,6 +8,7 @@ import { css, empty, gapNotes, health, manual, note, partition, sentences, state
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
 import { addressOf, flowButton, kept, mirrorLag, mirrorState, sendButton, tabs, trouble, whyMissing, withQuery } from '../topic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Topic';
 
@@ -60,7 +61,7 @@ export function open(main, place) {
     ${state.mirror ? mirror(state.mirror) : nothing}
     ${state.validation ? validation(state.validation) : nothing}
     ${state.tiered ? tiers(state.tiered) : nothing}
-    ${isEmpty() && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>${gap('chaos') ? nothing : html`<a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`}${manual('dashboard#send-records')}`)}</section>` : nothing}
+    ${isEmpty() && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>${gap('chaos') ? nothing : html`<a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`}${manual('dashboard#send-records')}`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
 

@@ -10,6 +10,7 @@ import { css, empty, gapNotes, health, manual, state as stateWord } from '../par
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { addressOf, kept, mirrorLag, mirrorState, withQuery } from '../topic.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Topics';
 
@@ -48,7 +49,7 @@ export function open(main, { query: asked }) {
     ${moves.panel()}
     ${state.topics > 10 || query.q ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>` : nothing}
     <section class="panel">${state.found ? list() : query.q ? empty(`No topic has “${query.q}” in its name.`, 'The list is filtered by name.', '', html`<a class="btn" href=${address({ q: '' })}>Show all topics</a>`)
-      : isRestricted() ? empty('No topic is visible.', 'Your login needs Describe on a topic to see it.') : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
+      : isRestricted() ? empty('No topic is visible.', 'Your login needs Describe on a topic to see it.') : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
     ${state.pages > 1 ? pages() : nothing}
     ${isRestricted() ? html`<p class="quiet small">The list has only the topics that your login may describe.</p>` : nothing}
     ${state.own ? html`<a class="btn bare tiny left" href=${address({ own: query.own ? '' : '1' })}>${query.own ? 'Hide' : 'Show'} the cluster’s own topics</a>` : nothing}`;

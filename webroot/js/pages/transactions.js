@@ -13,6 +13,7 @@ import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { addressOf, withQuery } from '../topic.js';
 import { addressOfTransaction, endings, outlook, sentence, wordOf } from '../transaction.js';
+import { shellCommand } from '../shell-command.js';
 
 export const title = 'Transactions';
 
@@ -45,7 +46,7 @@ export function open(main, place) {
     return html`<section class="hero">${health(undefined, ...headline())}</section>
       ${gapNotes('transactions')}
       ${view.silent.length && !gap('transactions') ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
-      <section class="panel">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', `kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
+      <section class="panel">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', shellCommand`kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
       <div class="cols"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
         <div class="stack">${one ? endIt(one, key) : nothing}</div></div>`;
   }

@@ -3,6 +3,7 @@ const [format, changes, steady, traffic, parts] = await Promise.all(
   ['format', 'changes', 'steady', 'now/traffic', 'parts'].map(name => import(`/js/${name}.js`)));
 const lit = await import('/lib/lit-html/lit-html.js');
 
+const { shellCommand } = await import('/js/shell-command.js');
 const { markdown } = await import('/js/markdown.js');
 const { index, find } = await import('/js/manual-search.js');
 
@@ -155,6 +156,13 @@ tests['the search of the manual finds the sections with all words, and prefers h
   equal(['/manual/b#user-rate Other › User rate: a.b c', '/manual/a Quotas: A rate for each user.'], found(' RATE user '));
   equal(['/manual/a#users Quotas › Users: # no heading'], found('quotas heading'));
   equal([[], [], []], ['rate.md', 'hidden', ' '].map(found));
+};
+
+tests['a value in a command is one word, and no option'] = () => {
+  equal('echo hello | kcat -t -a -P', shellCommand`echo hello | kcat -t ${'-a'} -P`);
+  equal(String.raw`gofka groups 'it'\''s $(id)-x'`, shellCommand`gofka groups ${"it's $(id)"}-x`);
+  equal('gofka print --topic=-t --json -- -a b', shellCommand`gofka print ${'-a'} b --topic ${'-t'} --json`);
+  equal('gofka groups "$(printf \'a\\033\\047\')${IFS#??}"', shellCommand`gofka groups ${"a\x1b'\n"}`);
 };
 
 const results = {};

@@ -6,7 +6,9 @@ import io.gofka.cli.InputWatch;
 import io.gofka.cli.LogStream;
 import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
+import io.gofka.cli.Terminal;
 import io.gofka.cli.launch.ClassDataArchive;
+import io.gofka.common.HeapShare;
 import io.gofka.common.HostNames;
 import io.gofka.common.OperatingSystem;
 import io.gofka.common.TopicIdPartition;
@@ -34,8 +36,15 @@ public final class Main {
     try {
       exitCode = run(args);
     } catch (RuntimeException | Error bug) {
-      System.err.println("Gofka has failed, which is a bug:");
-      bug.printStackTrace();
+      Terminal errors = Terminal.of(System.err);
+      if (bug instanceof OutOfMemoryError && !isServer(args)) {
+        errors.println(
+            "The command needs more than its heap of %s MB. Give it a larger heap, with -Xmx in GOFKA_OPTS or before -jar."
+                .formatted(HeapShare.HEAP_BYTES >> 20));
+      } else {
+        errors.println("Gofka has failed, which is a bug:");
+        errors.printStackTrace(bug);
+      }
       exitCode = ServerRunner.FAILURE; // Threads that were started would keep the process alive.
     }
     if (exitCode == 0 || exitCode == GofkaCommand.RUNNING) {

@@ -16,6 +16,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ParameterException;
 
@@ -81,7 +82,7 @@ public final class ClientConnection extends ConnectionOptions {
    */
   public int administer(Task<Tools> task) {
     return run(
-        checked(client()::checkProperties),
+        withProperties(client()::checkProperties),
         Map.of(
             "socket.connection.setup.timeout.ms",
             CONNECT_TIMEOUT_MS,
@@ -107,8 +108,17 @@ public final class ClientConnection extends ConnectionOptions {
     return client;
   }
 
+  /** The client lists the mistakes in its properties. */
+  private <T> T withProperties(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (IllegalArgumentException wrong) {
+      throw mistakes(Sentences.begin(wrong.getMessage()));
+    }
+  }
+
   private int run(ClientBuilder client, Map<String, ?> properties, Task<Gofka> task) {
-    try (Gofka kafka = client.properties(properties).connect()) {
+    try (Gofka kafka = withProperties(client.properties(properties)::connect)) {
       tools = Tools.of(kafka);
       tools.watchForFaults(timeout());
       int exitCode = task.run(kafka);

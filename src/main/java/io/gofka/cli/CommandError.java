@@ -12,7 +12,9 @@ import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The error of a failed command, printed to the standard error; the standard output contains only
@@ -20,10 +22,10 @@ import java.util.Optional;
  * libraries may have logged before.
  *
  * @param code for programs: an error code of Kafka's protocol, or one of the client's
- * @param message for users
+ * @param lines the message for users
  * @param hint follows the message, except in JSON
  */
-public record CommandError(String code, String message, String hint) {
+public record CommandError(String code, List<String> lines, String hint) {
 
   public static final String JSON_OPTION = "--json";
 
@@ -32,6 +34,23 @@ public record CommandError(String code, String message, String hint) {
 
   public CommandError(String code, String message) {
     this(code, message, "");
+  }
+
+  public CommandError(String code, String message, String hint) {
+    this(code, List.of(String.valueOf(message)), hint);
+  }
+
+  public CommandError(String code, List<String> lines) {
+    this(code, lines, "");
+  }
+
+  /** An error with a line for each cause, and a last line for their consequence. */
+  public static CommandError listing(String code, List<String> causes, String consequence) {
+    return new CommandError(code, Stream.concat(causes.stream(), Stream.of(consequence)).toList());
+  }
+
+  public String message() {
+    return String.join("\n", lines);
   }
 
   /** The code and the sentence for a failure of the client. */
@@ -43,7 +62,8 @@ public record CommandError(String code, String message, String hint) {
           Failures.toUser(thrown) instanceof GofkaException.Unavailable failure
               && failure.outcomeUnknown();
       return isMaybeDone
-          ? new CommandError(error.code, error.message + " The request may have been carried out.")
+          ? new CommandError(
+              error.code, error.message() + " The request may have been carried out.")
           : error;
     }
     Throwable cause = Failures.original(thrown);
@@ -125,11 +145,17 @@ public record CommandError(String code, String message, String hint) {
   }
 
   public void print(PrintWriter errors, boolean json) {
-    errors.println(json ? new JsonObject().put("error", json()).encode() : message + hint);
+    if (json) {
+      errors.println(new JsonObject().put("error", json()).encode());
+    } else {
+      for (int i = 0; i < lines.size(); i++) {
+        errors.println(lines.get(i) + (i == lines.size() - 1 ? hint : ""));
+      }
+    }
     errors.flush();
   }
 
   JsonObject json() {
-    return new JsonObject().put("code", code).put("message", message);
+    return new JsonObject().put("code", code).put("message", message());
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -65,7 +67,9 @@ final class CommandLineMistake {
       return unknown + "; " + hint.get();
     }
     if (command.getCommandSpec().parent() == null && CHOOSE_CLUSTER.contains(name)) {
-      return unknown + "; write it after the command, as in 'gofka topics " + name + "'";
+      return unknown
+          + "; write it after the command, as in "
+          + ShellCommand.of("gofka topics").followedBy(name).inQuotes();
     }
     Collection<String> options = command.getCommandSpec().optionsMap().keySet();
     Optional<String> near = nearest(options, name);
@@ -82,8 +86,8 @@ final class CommandLineMistake {
   private static String unknownArgument(CommandLine command, String argument, String otherwise) {
     if (command.getCommandSpec().parent() == null || isServer(command)) {
       if (CONFIGURATION.matcher(argument).matches()) {
-        return "Unexpected argument: '%s'; did you mean 'gofka server --config %s'?"
-            .formatted(argument, argument);
+        return "Unexpected argument: '%s'; did you mean %s?"
+            .formatted(argument, ShellCommand.of("gofka server --config %s", argument).inQuotes());
       }
     }
     return command.getSubcommands().isEmpty() ? otherwise : noSuchCommand(command, argument);
@@ -97,13 +101,24 @@ final class CommandLineMistake {
    * @param above the command that would contain it
    */
   static String noSuchCommand(CommandLine above, String name) {
-    String unknown = "There is no command '" + above.getCommandSpec().qualifiedName() + " " + name;
+    String unknown =
+        "There is no command "
+            + call(ShellCommand.of("gofka"), above.getCommandSpec())
+                .followedBy("%s", name)
+                .inQuotes();
     return nearestCommand(above, name)
         .or(() -> nearestCommand(root(above), name))
-        .map(near -> unknown + "'; did you mean '" + near + "'?")
+        .map(near -> unknown + "; did you mean '" + near + "'?")
         .orElseGet(
             () ->
-                unknown + "'; available are " + String.join(", ", above.getSubcommands().keySet()));
+                unknown + "; available are " + String.join(", ", above.getSubcommands().keySet()));
+  }
+
+  /** The program with the names that lead to a command. */
+  static ShellCommand call(ShellCommand program, CommandSpec command) {
+    return command.parent() == null
+        ? program
+        : call(program, command.parent()).followedBy("%s", command.name());
   }
 
   private static Optional<String> nearestCommand(CommandLine above, String name) {

@@ -81,6 +81,29 @@ public class CommandOutput {
     out().println(json() ? marked(forPrograms).encodePrettily() : sentence);
   }
 
+  /** The same for several lines. */
+  public final void print(List<String> lines, JsonObject forPrograms) {
+    if (json()) {
+      print("", forPrograms);
+    } else {
+      lines.forEach(out()::println);
+    }
+  }
+
+  /** Prints the content of a file; see {@link Terminal#printDocument}. */
+  public final void printDocument(String text) {
+    Terminal.of(out()).printDocument(text);
+  }
+
+  /** The same with a line end, or a result for programs. */
+  public final void printDocument(String text, JsonObject forPrograms) {
+    if (json()) {
+      print("", forPrograms);
+    } else {
+      printDocument(text + System.lineSeparator());
+    }
+  }
+
   /** The known part of an answer. The command's output says why the rest is unknown. */
   public final <T> T known(Partial<T> answer) {
     answer.faults().forEach(this::note);
@@ -151,6 +174,11 @@ public class CommandOutput {
     return new ParameterException(spec.commandLine(), message);
   }
 
+  /** The same with a line for each mistake. */
+  final ParameterException mistakes(String lines) {
+    return new ListedMistakes(spec.commandLine(), lines);
+  }
+
   /**
    * Prints why a command has failed.
    *
@@ -158,9 +186,15 @@ public class CommandOutput {
    */
   public final int fail(CommandError error) {
     printWarnings();
-    new CommandError(error.code(), completed(error.message()), error.hint())
+    new CommandError(
+            error.code(), error.lines().stream().map(this::completed).toList(), error.hint())
         .print(spec.commandLine().getErr(), json());
     return ServerRunner.FAILURE;
+  }
+
+  /** The same for an error with several causes. For programs, the separator joins them. */
+  public final int fail(String code, List<String> lines, String separator) {
+    return fail(new CommandError(code, json() ? List.of(String.join(separator, lines)) : lines));
   }
 
   /** A warning or an error as it is printed. */

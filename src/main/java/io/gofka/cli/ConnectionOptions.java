@@ -6,13 +6,12 @@ import io.gofka.cli.login.RegistryLogin;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.common.HostPort;
 import io.gofka.common.ProtectionRule;
+import io.gofka.common.ShellCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,8 +97,7 @@ public class ConnectionOptions extends CommandOutput {
    * a pasted command would use the default cluster.
    */
   public final String withClusterOptions(String text) {
-    return text.replaceAll(
-        "('gofka [^']+)'", "$1" + Matcher.quoteReplacement(clusterOptions()) + "'");
+    return clusterOptions().addToCommandsIn(text);
   }
 
   /** The cluster words the command that lifts a protection, and doesn't know these options. */
@@ -108,11 +106,11 @@ public class ConnectionOptions extends CommandOutput {
     return ProtectionRule.withOptions(message, clusterOptions());
   }
 
-  /** The options that have chosen this cluster, each after a space. */
-  public final String clusterOptions() {
+  /** The options that have chosen this cluster. */
+  public final ShellCommand clusterOptions() {
     return LoginOptions.CLUSTER_OPTIONS.stream()
-        .flatMap(name -> option(name).map(value -> " " + name + " " + value).stream())
-        .collect(Collectors.joining());
+        .flatMap(name -> option(name).map(value -> ShellCommand.option(name, value)).stream())
+        .reduce(ShellCommand.NONE, ShellCommand::followedBy);
   }
 
   /** TLS and login. The first call may ask for the password. */

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.common.ShellCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -72,7 +74,8 @@ public final class GofkaCommand implements Callable<Integer> {
    *
    * @return the exit code, or {@link #RUNNING}
    */
-  public static int run(ServerRunner runner, PrintWriter out, PrintWriter err, String... args) {
+  public static int run(ServerRunner runner, PrintWriter out, PrintWriter errors, String... args) {
+    Terminal err = Terminal.of(errors);
     List<String> words;
     try {
       words = KafkaHabits.translate(Arguments.asTyped(List.of(args)));
@@ -107,9 +110,28 @@ public final class GofkaCommand implements Callable<Integer> {
     CommandList.addTo(line, needed);
     addHelp(line);
     line.setCaseInsensitiveEnumValuesAllowed(true);
-    line.setOut(out);
-    line.setErr(err);
+    line.setOut(Terminal.of(out));
+    line.setErr(Terminal.of(err));
+    line.setExecutionStrategy(GofkaCommand::execute);
+    line.setExecutionExceptionHandler(
+        (bug, command, parsed) -> {
+          Terminal.of(command.getErr()).printStackTrace(bug);
+          return ServerRunner.FAILURE;
+        });
     return line;
+  }
+
+  private static int execute(ParseResult parsed) {
+    CommandLine root = parsed.commandSpec().commandLine();
+    Terminal out = Terminal.of(root.getOut());
+    List<CommandLine> commands = parsed.asCommandLineList();
+    if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+      root.setOut(out.withColours());
+    } else if (commands.stream()
+        .anyMatch(it -> it.getParseResult().matchedOptionValue(CommandError.JSON_OPTION, false))) {
+      out.expectJson();
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** Gives a command and all commands below it the option --help and the headings of the help. */
@@ -130,18 +152,22 @@ public final class GofkaCommand implements Callable<Integer> {
     }
   }
 
-  private static int explain(ParameterException mistake, PrintWriter err, List<String> words) {
+  private static int explain(ParameterException mistake, Terminal err, List<String> words) {
     String message = CommandLineMistake.describe(mistake);
     if (words.contains(CommandError.JSON_OPTION)) {
       new CommandError(CommandError.USAGE, message).print(err, true);
       return USAGE;
     }
     CommandLine where = mistake.getCommandLine();
-    err.println(message);
+    if (mistake instanceof ListedMistakes) {
+      message.lines().forEach(err::println);
+    } else {
+      err.println(message);
+    }
     where.setUsageHelpWidth(ONE_LINE);
-    err.println(oneLine(where.getHelp().fullSynopsis()).strip());
-    String help = where.getCommandSpec().qualifiedName() + " --help";
-    err.println("Try " + ProgramFile.call(help.substring(help.indexOf(' ') + 1)) + ".");
+    err.withColours().println(oneLine(where.getHelp().fullSynopsis()).strip());
+    ShellCommand command = CommandLineMistake.call(ProgramFile.command(), where.getCommandSpec());
+    err.println("Try " + command.followedBy("--help").inQuotes() + ".");
     err.flush();
     return USAGE;
   }

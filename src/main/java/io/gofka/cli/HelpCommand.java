@@ -32,7 +32,7 @@ public final class HelpCommand implements Callable<Integer> {
       }
       command = below;
     }
-    command.usage(spec.commandLine().getOut());
+    command.usage(Terminal.of(spec.commandLine().getOut()).withColours());
     return 0;
   }
 }

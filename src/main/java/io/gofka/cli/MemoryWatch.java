@@ -106,8 +106,9 @@ public final class MemoryWatch {
     if (failure instanceof OutOfMemoryError) {
       end();
     }
-    System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-    failure.printStackTrace();
+    Terminal terminal = Terminal.of(System.err);
+    terminal.print("Exception in thread \"" + thread.getName() + "\" ");
+    terminal.printStackTrace(failure);
   }
 
   /** Without a clean stop, which needs memory. The next start recovers as after a crash. */

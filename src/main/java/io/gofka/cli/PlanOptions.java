@@ -1,17 +1,13 @@
 package io.gofka.cli;
 
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Sentences;
 import io.gofka.client.OffsetReset;
 import io.gofka.client.OffsetReset.Change;
 import io.gofka.client.Plan;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -115,7 +111,7 @@ public final class PlanOptions {
     return carryOut(
         connection,
         plans,
-        (all, out) -> all.forEach(plan -> out.println(Printable.of(Sentences.begin(plan + ".")))));
+        (all, out) -> all.forEach(plan -> out.println(Sentences.begin(plan + "."))));
   }
 
   /**
@@ -129,7 +125,7 @@ public final class PlanOptions {
       PrintWriter out = connection.out();
       out.print("Go on? [y/N] ");
       out.flush();
-      answer = answer();
+      answer = connection.checked(PlanOptions::answer);
       if (answer == null) {
         out.println();
       }
@@ -147,8 +143,7 @@ public final class PlanOptions {
   /** Null at the end of the input. */
   private static String answer() {
     try {
-      return new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-          .readLine();
+      return FirstLine.read().orElse(null);
     } catch (IOException unreadable) {
       return null;
     }

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.common.ShellCommand;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,20 +21,15 @@ public final class ProgramFile {
   }
 
   /** What the user types before a command to call it again. */
-  public static String command() {
-    if (script().isEmpty() && Files.isRegularFile(path())) {
-      return "java -jar " + oneWord(path().toString());
-    }
-    return oneWord(script().orElse("gofka"));
+  public static ShellCommand command() {
+    return script().isEmpty() && Files.isRegularFile(path())
+        ? ShellCommand.of("java -jar %s", path())
+        : ShellCommand.of("%s", script().orElse("gofka"));
   }
 
-  /** A whole call in quotes, for a message. */
-  public static String call(String arguments) {
-    return "'" + command() + " " + arguments + "'";
-  }
-
-  private static String oneWord(String path) {
-    return path.contains(" ") ? '"' + path + '"' : path;
+  /** A whole call in quotes, for a message; see {@link ShellCommand#of}. */
+  public static String call(String template, Object... values) {
+    return command().followedBy(template, values).inQuotes();
   }
 
   /** Its jar, or a folder of classes when it doesn't run from a jar. */

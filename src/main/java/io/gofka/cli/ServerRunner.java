@@ -56,7 +56,7 @@ public final class ServerRunner {
 
   private final NodeStarter starter;
   private final Map<String, String> environment;
-  private final PrintStream errors;
+  private final Terminal errors;
   private final IntConsumer exit;
 
   public ServerRunner(NodeStarter starter, Map<String, String> environment, PrintStream errors) {
@@ -71,7 +71,7 @@ public final class ServerRunner {
     this.exit = exit;
     this.starter = starter;
     this.environment = Map.copyOf(environment);
-    this.errors = errors;
+    this.errors = Terminal.of(errors);
   }
 
   /**
@@ -86,7 +86,7 @@ public final class ServerRunner {
       config = NodeConfigReader.read(file(configFile, environment), environment);
     } catch (ConfigMistakesException mistakes) {
       mistakes.notes().forEach(note -> errors.println("Note: " + note));
-      errors.println(mistakes.getMessage());
+      mistakes.getMessage().lines().forEach(errors::println);
       return OptionalInt.of(FAILURE);
     } catch (InvalidPathException noPath) {
       errors.println("The path of the configuration file is invalid: " + noPath.getMessage());
@@ -192,7 +192,7 @@ public final class ServerRunner {
 
   private OptionalInt refused(Throwable cause, Logger log) {
     if (cause instanceof StartException refusal) {
-      errors.println(cause.getMessage());
+      String.valueOf(cause.getMessage()).lines().forEach(errors::println);
       if (refusal.isPortInUse() && InputWatch.isAsked()) {
         return OptionalInt.of(PortTakenException.EXIT_CODE);
       }
@@ -201,7 +201,7 @@ public final class ServerRunner {
       // The log may be invisible: in another program, or without a logging library.
       errors.println("The node did not start because of a bug in Gofka: " + cause);
       if (!log.isErrorEnabled()) {
-        cause.printStackTrace(errors);
+        errors.printStackTrace(cause);
       }
     }
     return OptionalInt.of(FAILURE);

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
-import io.gofka.cli.text.Printable;
+import io.gofka.common.Printable;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.TimeZone;
@@ -52,7 +52,7 @@ public final class ShortLayout extends LayoutBase<ILoggingEvent> {
       return line.append(System.lineSeparator()).toString();
     }
     return line.append(System.lineSeparator())
-        .append(ThrowableProxyUtil.asString(thrown))
+        .append(Printable.withLayout(ThrowableProxyUtil.asString(thrown)))
         .toString();
   }
 

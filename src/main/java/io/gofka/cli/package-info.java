@@ -6,6 +6,10 @@
  * for answers, and turns failures into sentences and exit codes. {@link PlanOptions} ask before
  * something is done that can't be undone.
  *
+ * <p>All text passes {@link Terminal}, which escapes control characters, so a command prints names
+ * as they are, and each line by itself. A suggested command is an {@link
+ * io.gofka.common.ShellCommand}.
+ *
  * <p>{@code topic}, {@code group}, {@code transaction}, {@code streams}, {@code mirror}, {@code
  * backup}, {@code tiered}, {@code config}, {@code perf}, {@code chaos}, {@code certs}, {@code
  * profile}, {@code demo}, {@code dashboard}, {@code doctor}, {@code scrub} and {@code completion}

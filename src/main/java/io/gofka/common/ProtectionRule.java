@@ -19,7 +19,8 @@ public final class ProtectionRule {
   /** Protects no topic. */
   public static final ProtectionRule NONE = new ProtectionRule(Optional.empty(), Optional.empty());
 
-  private static final String LIFT = "gofka configs set broker all '" + UNPROTECTED_PATTERN + "=";
+  private static final ShellCommand SET = ShellCommand.of("gofka configs set broker all");
+  private static final String REMEDY = "To allow that, first run: ";
 
   private record Names(String pattern, Predicate<String> matcher) {}
 
@@ -71,9 +72,10 @@ public final class ProtectionRule {
   }
 
   /** Appends options to the command that each {@link #refusal} in the text ends with. */
-  public static String withOptions(String text, String options) {
+  public static String withOptions(String text, ShellCommand options) {
     return text.replaceAll(
-        Pattern.quote(LIFT) + "[^']*'", "$0" + Matcher.quoteReplacement(options));
+        Pattern.quote(REMEDY + SET + " ") + ShellCommand.QUOTED_WORD,
+        "$0" + Matcher.quoteReplacement((" " + options).stripTrailing()));
   }
 
   /** The message that refuses the deletion of a topic. */
@@ -83,13 +85,14 @@ public final class ProtectionRule {
 
   /** The message that refuses a change of a topic, with the way out. */
   public String refusal(String topic, String how) {
-    return "Topic '%s' is protected by %s=%s: %s. To allow that, first run: %s%s'"
+    String lifting = excluded.map(it -> it.pattern() + "|").orElse("") + topic.replace(".", "[.]");
+    return "Topic '%s' is protected by %s=%s: %s. %s%s"
         .formatted(
             topic,
             PROTECTED_PATTERN,
             pattern().orElseThrow(),
             how,
-            LIFT,
-            excluded.map(it -> it.pattern() + "|").orElse("") + topic.replace(".", "[.]"));
+            REMEDY,
+            SET.followedBy("'%s=%s'", UNPROTECTED_PATTERN, lifting));
   }
 }

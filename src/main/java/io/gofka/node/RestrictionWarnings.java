@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -62,7 +63,7 @@ final class RestrictionWarnings {
         .filter("*"::equals)
         .map(
             all ->
-                "Broker %s is cordoned, so it gets no new replicas. To lift the cordon, run: gofka configs unset broker %s %s"
-                    .formatted(id, id, key));
+                "Broker %s is cordoned, so it gets no new replicas. To lift the cordon, run: %s"
+                    .formatted(id, ShellCommand.of("gofka configs unset broker %s %s", id, key)));
   }
 }

@@ -41,6 +41,7 @@ public enum Need {
   PROMETHEUS(debian("prometheus")),
   RCLONE(condaForge("rclone")),
   SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
+  SCRIPT(debian("bsdutils")),
   SEAWEEDFS(condaForge("seaweedfs")),
   SYSTEMD(debian("systemd")),
   WINE("wine. Install Debian's package of that name"),
@@ -150,6 +151,7 @@ public enum Need {
       case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
       case RCLONE -> isOnPath("rclone");
       case SCHEMA_CLIENTS -> hasSchemaClients();
+      case SCRIPT -> isOnPath("script");
       case SEAWEEDFS -> isOnPath("weed");
       case SYSTEMD -> isOnPath("systemd-analyze");
       case WINE -> isOnPath("wine");

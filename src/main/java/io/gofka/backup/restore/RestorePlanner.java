@@ -12,6 +12,7 @@ import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.common.Counts;
 import io.gofka.common.SettingValues;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
@@ -152,13 +153,13 @@ public final class RestorePlanner {
     if (name.isEmpty() || selection.atMs().isPresent()) {
       throw new BackupException(
           Kind.REFUSED,
-          "A restore of the point %s is unfinished. %s Or give it up with `gofka mirror remove %s --delete-topics`."
+          "A restore of the point %s is unfinished. %s Or give it up with `%s`."
               .formatted(
                   begun.point(),
                   name.isEmpty()
                       ? "Name the backup that has this point."
                       : "Leave out --at to finish it.",
-                  restore));
+                  ShellCommand.of("gofka mirror remove %s --delete-topics", restore)));
     }
     return name.get();
   }
@@ -387,7 +388,7 @@ public final class RestorePlanner {
             .map(RestorePlan.Topic::name)
             .toList();
     notes.add(
-        "Retention may delete the first restored records of '%s' %s.%s To keep a topic's records, restore a copy with --topic and --as, or run after the restore: 'gofka configs set topic %1$s retention.ms=-1 retention.bytes=-1'"
+        "Retention may delete the first restored records of '%s' %s.%s To keep a topic's records, restore a copy with --topic and --as, or run after the restore: %s"
             .formatted(
                 first.name(),
                 wholeMinutesMs == 0
@@ -395,7 +396,11 @@ public final class RestorePlanner {
                     : "in " + SettingValues.inWords("retention.ms", "" + wholeMinutesMs),
                 soon.isEmpty()
                     ? ""
-                    : " Within a day, records may also expire in " + named(soon) + "."));
+                    : " Within a day, records may also expire in " + named(soon) + ".",
+                ShellCommand.of(
+                        "gofka configs set topic %s retention.ms=-1 retention.bytes=-1",
+                        first.name())
+                    .inQuotes()));
   }
 
   private static String named(List<String> names) {

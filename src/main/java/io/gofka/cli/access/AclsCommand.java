@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.Acl;
@@ -74,7 +73,7 @@ public final class AclsCommand implements Callable<Integer> {
     }
     connection.out().flush();
     for (String warning : AclWarnings.of(acls)) {
-      connection.err().println(Printable.of("Warning: " + warning + "."));
+      connection.err().println("Warning: " + warning + ".");
     }
     connection.err().flush();
   }

@@ -1,7 +1,6 @@
 package io.gofka.cli.access;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Printable;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.admin.AclAdmin.Explanation;
 import io.gofka.tools.admin.AclWords;
@@ -121,11 +120,11 @@ final class CheckAccess implements Callable<Integer> {
         groups.stream()
             .map(name -> name.contains(",") ? '"' + name + '"' : name)
             .collect(Collectors.joining(", "));
-    out.println(Printable.of("User groups: " + (groups.isEmpty() ? "none" : names)));
+    out.println("User groups: " + (groups.isEmpty() ? "none" : names));
     answers.forEach(
         (question, answer) -> {
-          out.println(Printable.of(sentence(question, answer)));
-          answer.acls().forEach(acl -> out.println("  " + Printable.of(acl.text())));
+          out.println(sentence(question, answer));
+          answer.acls().forEach(acl -> out.println("  " + acl.text()));
         });
   }
 

@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.UserGroupNames;
@@ -181,7 +180,7 @@ public final class UserGroupsCommand implements Callable<Integer> {
       String text =
           "Removes from the user group '%s': %s. The group's ACLs no longer allow or deny them anything."
               .formatted(name, String.join(", ", leaving));
-      if (!plan.confirms(connection, out -> out.println(Printable.of(text)))) {
+      if (!plan.confirms(connection, out -> out.println(text))) {
         connection.print(PlanOptions.UNCHANGED, json.put("removed", false));
         return 0;
       }

@@ -1,7 +1,6 @@
 package io.gofka.cli.aside;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Printable;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Words;
@@ -55,8 +54,7 @@ final class FolderChoice {
   }
 
   private static ApiException notFound(String name, boolean haveAllAnswered) {
-    String text =
-        " no set-aside folder '" + Printable.of(name) + "'; 'gofka set-aside' lists the folders";
+    String text = " no set-aside folder '" + name + "'; 'gofka set-aside' lists the folders";
     return haveAllAnswered
         ? new ApiException(ErrorCode.RESOURCE_NOT_FOUND, "there is" + text)
         : new ApiException(

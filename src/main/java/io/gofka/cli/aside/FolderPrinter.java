@@ -4,7 +4,6 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.CommandOutput;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.consume.SchemaNotes;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.KafkaRecord;
 import io.gofka.common.Counts;
 import io.gofka.tools.aside.FolderRecords;
@@ -77,7 +76,7 @@ final class FolderPrinter implements FolderRecords.Visitor {
   @Override
   public void onDamage(String sentence) {
     if (++damages <= MAX_NAMED_DAMAGES) {
-      output.err().println(Printable.of(sentence));
+      output.err().println(sentence);
     }
   }
 }

@@ -2,7 +2,6 @@ package io.gofka.cli.aside;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Clock;
 import io.gofka.protocol.message.ListSetAsideResponse.ListedFolder;
@@ -44,7 +43,7 @@ final class FolderText {
     }
     table.print(out);
     out.println();
-    legend.forEach(line -> out.println(Printable.of(line)));
+    legend.forEach(out::println);
   }
 
   private static String age(long ms) {

@@ -8,7 +8,6 @@ import io.gofka.backup.store.OldVersions;
 import io.gofka.cli.CommandOutput;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.vertx.core.json.JsonObject;
@@ -81,7 +80,7 @@ final class ForgetTopic implements Callable<Integer> {
                     ? ""
                     : " No complete point remains.",
                 stays.map(it -> " " + it).orElse(""));
-    boolean erases = options.confirmsOffline(output, out -> out.println(Printable.of(plan)));
+    boolean erases = options.confirmsOffline(output, out -> out.println(plan));
     Cleanup.Deleted deleted =
         erases
             ? new Cleanup(backup.storage()).forgetBefore(kept, Clock.SYSTEM)
@@ -122,7 +121,7 @@ final class ForgetTopic implements Callable<Integer> {
                 Counts.of(planned.points(), "point"),
                 Bytes.text(planned.bytes()),
                 note);
-    boolean erases = options.confirmsOffline(output, out -> out.println(Printable.of(plan)));
+    boolean erases = options.confirmsOffline(output, out -> out.println(plan));
     if (erases) {
       cleanup.forget(topic, ifInUse);
     }

@@ -8,7 +8,6 @@ import io.gofka.backup.format.PointName;
 import io.gofka.backup.format.SavedTopic;
 import io.gofka.backup.store.Backup;
 import io.gofka.cli.CommandOutput;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
@@ -99,7 +98,7 @@ final class ListBackup implements Callable<Integer> {
             Kind.BACKUP_NOT_FOUND,
             "The point has no cluster file. " + String.join(" ", point.warnings()));
       }
-      output.print(
+      output.printDocument(
           point.clusterFile().stripTrailing(),
           BackupTimes.json(name).put("clusterFile", point.clusterFile()));
     } else if (output.json()) {
@@ -126,8 +125,7 @@ final class ListBackup implements Callable<Integer> {
   }
 
   static String text(Guarantee guarantee) {
-    return Printable.of(
-        "Guarantee: %s. %s".formatted(guarantee.level().text(), guarantee.cause()).strip());
+    return "Guarantee: %s. %s".formatted(guarantee.level().text(), guarantee.cause()).strip();
   }
 
   static List<JsonObject> offsets(Map<String, Map<TopicPartition, GroupView.Offset>> groups) {
@@ -168,9 +166,8 @@ final class ListBackup implements Callable<Integer> {
 
   private static void print(PointName name, Point point, PrintWriter out) {
     out.println(
-        Printable.of(
-            "%s: %s point of cluster %s"
-                .formatted(BackupTimes.time(name), state(name.isComplete()), point.clusterId())));
+        "%s: %s point of cluster %s"
+            .formatted(BackupTimes.time(name), state(name.isComplete()), point.clusterId()));
     out.println();
     var table =
         new TextTable("TOPIC", "PARTITIONS", "OFFSETS", "STATE").numbers("PARTITIONS", "OFFSETS");
@@ -187,14 +184,13 @@ final class ListBackup implements Callable<Integer> {
     out.println();
     out.println(
         "Groups: "
-            + Printable.of(
-                point.allGroups().isEmpty()
-                    ? "none"
-                    : String.join(", ", point.allGroups().keySet())));
+            + (point.allGroups().isEmpty()
+                ? "none"
+                : String.join(", ", point.allGroups().keySet())));
     out.println(text(point.guarantee()));
-    point.guarantee().exceptions().forEach(exception -> out.println(Printable.of(exception)));
-    point.problems().forEach(problem -> out.println(Printable.of(problem)));
-    point.warnings().forEach(warning -> out.println("Warning: " + Printable.of(warning)));
+    point.guarantee().exceptions().forEach(out::println);
+    point.problems().forEach(out::println);
+    point.warnings().forEach(warning -> out.println("Warning: " + warning));
   }
 
   private static String state(boolean isComplete) {

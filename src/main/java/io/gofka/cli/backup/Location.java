@@ -9,7 +9,6 @@ import io.gofka.backup.store.FileStorage;
 import io.gofka.backup.store.Storage;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.CommandOutput;
-import io.gofka.cli.text.Printable;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.BrokerConfig;
@@ -73,8 +72,7 @@ final class Location {
     try {
       return task.getAsInt();
     } catch (BackupException failure) {
-      return output.fail(
-          new CommandError(failure.kind().name(), Printable.of(failure.getMessage())));
+      return output.fail(new CommandError(failure.kind().name(), failure.getMessage()));
     }
   }
 

@@ -14,16 +14,17 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.ClientName;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,18 +118,18 @@ final class RestoreBackup implements Callable<Integer> {
     if (!omitted.isEmpty()) {
       connection.noteProblem();
     }
-    var done =
-        new StringBuilder(
-            "Restored %s and the offsets of %s."
-                .formatted(
-                    Counts.of(outcome.topics(), "topic"), Counts.of(outcome.groups(), "group")));
-    if (!omitted.isEmpty()) {
-      done.append(" This cluster doesn't take these settings: ")
-          .append(Printable.of(String.join(", ", omitted)));
-    }
-    outcome.skipped().forEach(it -> done.append("\nNot restored: ").append(Printable.of(it)));
+    List<String> done = new ArrayList<>();
+    done.add(
+        "Restored %s and the offsets of %s.%s"
+            .formatted(
+                Counts.of(outcome.topics(), "topic"),
+                Counts.of(outcome.groups(), "group"),
+                omitted.isEmpty()
+                    ? ""
+                    : " This cluster doesn't take these settings: " + String.join(", ", omitted)));
+    outcome.skipped().forEach(it -> done.add("Not restored: " + it));
     connection.print(
-        done.toString(),
+        done,
         json(plan)
             .put("restored", true)
             .put("omittedSettings", omitted)
@@ -139,17 +140,18 @@ final class RestoreBackup implements Callable<Integer> {
   private CommandError unfinished(RestorePlan plan, RuntimeException failure, boolean hasBegun) {
     CommandError error =
         failure instanceof BackupException own
-            ? new CommandError(own.kind().name(), Printable.of(own.getMessage()))
+            ? new CommandError(own.kind().name(), own.getMessage())
             : failure instanceof RestoreTarget.Refusal
-                ? new CommandError(
-                    BackupException.Kind.REFUSED.name(), Printable.of(failure.getMessage()))
+                ? new CommandError(BackupException.Kind.REFUSED.name(), failure.getMessage())
                 : connection.error(failure);
     if (!hasBegun && !plan.isContinued()) {
       return error;
     }
     String giveUp =
-        "`gofka mirror remove %s --delete-topics%s`"
-            .formatted(plan.restore(), connection.clusterOptions());
+        "`"
+            + ShellCommand.of("gofka mirror remove %s --delete-topics", plan.restore())
+                .followedBy(connection.clusterOptions())
+            + "`";
     String remedy =
         error.code().equals(BackupException.Kind.BACKUP_DAMAGED.name())
             ? "give it up with "
@@ -164,13 +166,12 @@ final class RestoreBackup implements Callable<Integer> {
 
   private void print(RestorePlan plan, PrintWriter out) {
     out.println(
-        Printable.of(
-            "%s the point of %s, %s ago, of cluster %s."
-                .formatted(
-                    plan.isContinued() ? "Continue to restore" : "Restore",
-                    BackupTimes.time(plan.point()),
-                    BackupTimes.age(plan.point().timestampMs()),
-                    plan.backupClusterId())));
+        "%s the point of %s, %s ago, of cluster %s."
+            .formatted(
+                plan.isContinued() ? "Continue to restore" : "Restore",
+                BackupTimes.time(plan.point()),
+                BackupTimes.age(plan.point().timestampMs()),
+                plan.backupClusterId()));
     if (!plan.topics().isEmpty()) {
       var table =
           new TextTable("CREATE TOPIC", "PARTITIONS", "OFFSETS", "SIZE")
@@ -189,8 +190,8 @@ final class RestoreBackup implements Callable<Integer> {
     print("SET OFFSETS OF GROUP", plan.groups(), out);
     print("SET OFFSETS OF SHARE GROUP", plan.shareGroups(), out);
     out.println();
-    plan.skipped().forEach(it -> out.println("Can't be restored: " + Printable.of(it)));
-    plan.notes().forEach(note -> out.println(Printable.of(connection.withClusterOptions(note))));
+    plan.skipped().forEach(it -> out.println("Can't be restored: " + it));
+    plan.notes().forEach(note -> out.println(connection.withClusterOptions(note)));
   }
 
   private static void print(
@@ -202,7 +203,7 @@ final class RestoreBackup implements Callable<Integer> {
     groups.forEach(
         (group, offsets) ->
             table.add(
-                Printable.of(ClientName.shown(group)),
+                ClientName.shown(group),
                 Counts.text(offsets.size()),
                 offsets.keySet().stream()
                     .map(TopicPartition::topic)

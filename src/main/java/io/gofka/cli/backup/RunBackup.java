@@ -12,7 +12,6 @@ import io.gofka.backup.store.Storage;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.mirror.PatternOptions;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -281,8 +280,8 @@ final class RunBackup implements Callable<Integer> {
       if (point.guarantee().level() != Guarantee.Level.EXACTLY_ONCE) {
         out.println(ListBackup.text(point.guarantee()));
       }
-      point.problems().forEach(problem -> out.println(Printable.of(problem)));
-      warnings.forEach(warning -> out.println("Warning: " + Printable.of(warning)));
+      point.problems().forEach(out::println);
+      warnings.forEach(warning -> out.println("Warning: " + warning));
     }
     out.flush();
   }

@@ -10,7 +10,6 @@ import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.ChainReader;
 import io.gofka.cli.CommandOutput;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,8 +97,7 @@ final class VerifyBackup implements Callable<Integer> {
                 Counts.of(point.topics().size(), "topic"),
                 Bytes.text(bytes));
     output.print(
-        Stream.concat(Stream.of(headline), problems.stream().map(Printable::of))
-            .collect(Collectors.joining(System.lineSeparator())),
+        Stream.concat(Stream.of(headline), problems.stream()).toList(),
         BackupTimes.json(name)
             .put("ageMs", ageMs)
             .put("intact", isIntact)

@@ -87,7 +87,7 @@ public final class CertsCommand implements Callable<Integer> {
       PrintWriter errors = spec.commandLine().getErr();
       try {
         demo.write(errors);
-        spec.commandLine().getOut().print(demo.instructions(folder));
+        demo.instructions(folder).forEach(spec.commandLine().getOut()::println);
         spec.commandLine().getOut().flush();
         return 0;
       } catch (FileAlreadyExistsException exists) {

@@ -1,6 +1,8 @@
 package io.gofka.cli.certs;
 
 import io.gofka.common.OwnerOnlyFiles;
+import io.gofka.common.Printable;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
 import java.io.IOException;
@@ -134,25 +136,28 @@ final class DemoCertificates {
   /**
    * @param shown the folder as the user has written it
    */
-  String instructions(Path shown) {
-    return """
+  List<String> instructions(Path shown) {
+    return Printable.lines(
+        """
         Wrote to %s: %s.
         The node's certificate is for %s.
 
         Start a node:
-          gofka server --config %s
+          %s
         Connect:
-          kafka-topics.sh --bootstrap-server localhost:9092 --command-config %s --list
-          kcat -b localhost:9092 -F %s -L
+          %s
+          %s
 
         Whoever has ca.key can make certificates that the node accepts. No node needs it.
-        """
-        .formatted(
-            shown,
-            String.join(", ", files.keySet()),
-            String.join(", ", hosts),
-            shown.resolve("node.yaml"),
-            shown.resolve(firstClient + ".properties"),
-            shown.resolve(firstClient + ".kcat.conf"));
+        """,
+        shown,
+        String.join(", ", files.keySet()),
+        String.join(", ", hosts),
+        ShellCommand.of("gofka server --config %s", shown.resolve("node.yaml")),
+        ShellCommand.of(
+            "kafka-topics.sh --bootstrap-server localhost:9092 --command-config %s --list",
+            shown.resolve(firstClient + ".properties")),
+        ShellCommand.of(
+            "kcat -b localhost:9092 -F %s -L", shown.resolve(firstClient + ".kcat.conf")));
   }
 }

@@ -10,6 +10,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLException;
 final class PageClient {
   private static final Duration CONNECT_TIME = Duration.ofSeconds(5);
   private static final Duration ANSWER_TIME = Duration.ofSeconds(60);
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
   private static final int SUCCESS = 200;
   private static final int NOT_LOGGED_IN = 401;
   private static final String NO_PAGE = "PAGE_NOT_AVAILABLE";
@@ -164,9 +166,13 @@ final class PageClient {
           "NOT_LOGGED_IN",
           "There is no token for the page: " + noToken.getCause().getMessage() + ".");
     }
-    HttpResponse<String> response;
+    HttpResponse<InputStream> response;
+    byte[] received;
     try {
-      response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+      try (InputStream in = response.body()) {
+        received = in.readNBytes(MAX_ANSWER_BYTES); // What is cut off is no JSON.
+      }
     } catch (SSLException untrusted) {
       throw new Failure(
           NO_PAGE,
@@ -187,7 +193,7 @@ final class PageClient {
       Thread.currentThread().interrupt();
       throw new Failure("INTERRUPTED", "The command was interrupted.");
     }
-    JsonObject answer = read(response.body());
+    JsonObject answer = read(new String(received, StandardCharsets.UTF_8));
     if (response.statusCode() == NOT_LOGGED_IN && login.isEmpty()) {
       throw new Failure("NOT_LOGGED_IN", page + " needs a login: give --user, or set GOFKA_USER.");
     }

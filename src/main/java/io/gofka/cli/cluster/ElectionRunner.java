@@ -186,11 +186,7 @@ final class ElectionRunner {
     new WaitFindings(running, without)
         .of(waiting)
         .forEach(it -> obstacles.add(it.text() + " " + it.remedy().orElseThrow()));
-    String separator = connection.json() ? " " : System.lineSeparator();
-    return obstacles.isEmpty()
-        ? 0
-        : connection.fail(
-            new CommandError(
-                "NO_LEADER", connection.withClusterOptions(String.join(separator, obstacles))));
+    obstacles.replaceAll(connection::withClusterOptions);
+    return obstacles.isEmpty() ? 0 : connection.fail("NO_LEADER", obstacles, " ");
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.ServerRunner;
+import io.gofka.cli.Terminal;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
@@ -17,6 +18,7 @@ import io.gofka.tools.balance.Proposal;
 import io.gofka.tools.balance.Survey;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -140,11 +142,9 @@ public final class GoalRunner {
   }
 
   private int failOnObstacles() {
-    String separator = connection.json() ? "; " : System.lineSeparator();
     return proposal.obstacles().isEmpty()
         ? 0
-        : connection.fail(
-            new CommandError("IMPOSSIBLE", String.join(separator, proposal.obstacles())));
+        : connection.fail("IMPOSSIBLE", List.copyOf(proposal.obstacles()), "; ");
   }
 
   static int failOnThrottles(ClientConnection connection, Set<String> reasons) {
@@ -162,7 +162,8 @@ public final class GoalRunner {
     stopRun.run();
     try {
       if (!over.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-        System.err.println("Moves and their throttle may remain; " + CANCEL + " removes them.");
+        Terminal.of(System.err)
+            .println("Moves and their throttle may remain; " + CANCEL + " removes them.");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

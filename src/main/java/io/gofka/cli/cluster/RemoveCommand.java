@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,7 +94,7 @@ final class RemoveCommand implements Callable<Integer> {
     if (outcome.end() == RemovalRun.End.NOT_FOUND && ifExists) {
       lines.add(0, outcome.refusals().get(0).message());
     }
-    connection.print(String.join(System.lineSeparator(), lines), report.json(outcome));
+    connection.print(lines, report.json(outcome));
     connection.out().flush();
     return switch (outcome.end()) {
       case REMOVED -> 0;
@@ -117,16 +116,9 @@ final class RemoveCommand implements Callable<Integer> {
 
   /** The error has the code of the first refusal, and the messages of all. */
   private int refuse(List<Refusal> refusals) {
-    String separator = connection.json() ? " " : System.lineSeparator();
-    return connection.fail(
-        new CommandError(
-            refusals.get(0).code().name(),
-            "Node %s can't be removed.".formatted(nodeId)
-                + separator
-                + connection.withClusterOptions(
-                    refusals.stream()
-                        .map(Refusal::message)
-                        .collect(Collectors.joining(separator)))));
+    List<String> lines = new ArrayList<>(List.of("Node %s can't be removed.".formatted(nodeId)));
+    refusals.forEach(refusal -> lines.add(connection.withClusterOptions(refusal.message())));
+    return connection.fail(refusals.get(0).code().name(), lines, " ");
   }
 
   private void tell(String line) {

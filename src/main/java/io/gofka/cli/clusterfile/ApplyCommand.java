@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.connection.Login;
 import io.gofka.node.config.file.References;
 import io.gofka.tools.clusterfile.ClusterFileException;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -114,7 +112,7 @@ public final class ApplyCommand implements Callable<Integer> {
     try {
       applier.apply(checked, done::add);
     } catch (RuntimeException failure) {
-      String failed = Printable.of(plan.changes().get(done.size()).resource());
+      String failed = plan.changes().get(done.size()).resource();
       report(
           applier,
           plan,
@@ -132,8 +130,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private void warnOfSkipped(Change change) {
     connection.noteProblem();
-    connection.warn(
-        Printable.of(change.summary() + " is left out: " + String.join("; ", change.risks())));
+    connection.warn(change.summary() + " is left out: " + String.join("; ", change.risks()));
   }
 
   private void show(ChangePlan plan, PrintWriter out) {
@@ -152,15 +149,13 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private static CommandError unconfirmed(ChangePlan rest) {
     return rest.changes().isEmpty()
-        ? new CommandError(
+        ? CommandError.listing(
             FileSession.INCOMPLETE,
-            PlanReport.lines(rest.gaps())
-                + "\nThe cluster has accepted all changes, but the result can't be checked.")
-        : new CommandError(
+            PlanReport.lines(rest.gaps()),
+            "The cluster has accepted all changes, but the result can't be checked.")
+        : CommandError.listing(
             "STILL_DIFFERENT",
-            rest.changes().stream()
-                    .map(it -> Printable.of(it.summary()))
-                    .collect(Collectors.joining("\n"))
-                + "\nThe cluster has accepted all changes, but still differs. Does something else change it?");
+            rest.changes().stream().map(Change::summary).toList(),
+            "The cluster has accepted all changes, but still differs. Does something else change it?");
   }
 }

@@ -55,9 +55,10 @@ public final class DiffCommand implements Callable<Integer> {
     connection.out().flush();
     if (!complete) {
       return connection.fail(
-          new CommandError(
+          CommandError.listing(
               FileSession.INCOMPLETE,
-              PlanReport.lines(plan.gaps()) + "\nThe comparison is incomplete."));
+              PlanReport.lines(plan.gaps()),
+              "The comparison is incomplete."));
     }
     return plan.hasDrift() ? DRIFT : 0;
   }

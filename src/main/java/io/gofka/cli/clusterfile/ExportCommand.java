@@ -93,10 +93,10 @@ public final class ExportCommand implements Callable<Integer> {
   private int write(ClusterState state, Ownership selection) {
     if (!state.gaps().isEmpty()) {
       return connection.fail(
-          new CommandError(
+          CommandError.listing(
               FileSession.INCOMPLETE,
-              PlanReport.lines(state.gaps())
-                  + "\nNothing is exported, because the file would be incomplete. --only exports a part."));
+              PlanReport.lines(state.gaps()),
+              "Nothing is exported, because the file would be incomplete. --only exports a part."));
     }
     ClusterFile file = Export.of(state, selection, owns ? selection : Ownership.NOTHING);
     String text =
@@ -104,8 +104,7 @@ public final class ExportCommand implements Callable<Integer> {
             ? ClusterFileWriter.json(file).encodePrettily() + "\n"
             : ClusterFileWriter.yaml(file);
     if (output == null) {
-      connection.out().print(text);
-      connection.out().flush();
+      connection.printDocument(text);
       return 0;
     }
     try {

@@ -43,7 +43,7 @@ final class FileSession {
   }
 
   int refuse(ClusterFileException problems) {
-    return connection.fail(new CommandError(REFUSED, problems.getMessage()));
+    return connection.fail(new CommandError(REFUSED, problems.getMessage().lines().toList()));
   }
 
   /** A file that only owns subjects needs no registry that has never had a schema. */

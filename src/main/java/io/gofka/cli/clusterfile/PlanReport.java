@@ -1,6 +1,5 @@
 package io.gofka.cli.clusterfile;
 
-import io.gofka.cli.text.Printable;
 import io.gofka.common.Counts;
 import io.gofka.tools.clusterfile.ClusterState.Gap;
 import io.gofka.tools.clusterfile.plan.Change;
@@ -10,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Prints a plan, for people and for programs. */
 final class PlanReport {
@@ -22,7 +20,7 @@ final class PlanReport {
       out.println("Not in the file; only 'gofka apply --delete' removes:");
       print(plan.withheld(), out);
     }
-    plan.conflicts().forEach(conflict -> out.println("! " + Printable.of(conflict.in(file))));
+    plan.conflicts().forEach(conflict -> out.println("! " + conflict.in(file)));
   }
 
   private static void print(List<Change> changes, PrintWriter out) {
@@ -33,9 +31,9 @@ final class PlanReport {
             case ALTER -> "~ ";
             case DELETE -> "- ";
           };
-      out.println(sign + Printable.of(change.resource()));
-      change.details().forEach(detail -> out.println("    " + Printable.of(detail)));
-      change.warnings().forEach(text -> out.println("    WARNING: " + Printable.of(text)));
+      out.println(sign + change.resource());
+      change.details().forEach(detail -> out.println("    " + detail));
+      change.warnings().forEach(text -> out.println("    WARNING: " + text));
     }
   }
 
@@ -46,11 +44,8 @@ final class PlanReport {
         + (warned == 0 ? "." : ", " + warned + " with a warning.");
   }
 
-  static String lines(List<Gap> gaps) {
-    return gaps.stream()
-        .map(gap -> Printable.of(gap.message()))
-        .distinct()
-        .collect(Collectors.joining("\n"));
+  static List<String> lines(List<Gap> gaps) {
+    return gaps.stream().map(Gap::message).distinct().toList();
   }
 
   static JsonObject json(ChangePlan plan) {

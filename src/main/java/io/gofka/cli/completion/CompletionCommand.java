@@ -1,9 +1,9 @@
 package io.gofka.cli.completion;
 
 import io.gofka.cli.ProgramFile;
+import io.gofka.cli.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -55,8 +55,8 @@ public final class CompletionCommand implements Callable<Integer> {
                         spec.commandLine(),
                         "There is completion for bash, zsh and fish, not for '" + name + "'"));
     CompletionWords words = new CompletionWords(spec.root(), shell);
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(
+    Terminal out = Terminal.of(spec.commandLine().getOut());
+    out.printDocument(
         shell.parts().stream()
             .map(CompletionCommand::read)
             .collect(Collectors.joining())
@@ -67,7 +67,7 @@ public final class CompletionCommand implements Callable<Integer> {
             .replace("@ARGUMENTS@", words.arguments())
             .replace("@SCRIPT@", shell.quoted(script()))
             .replace("@JAR@", shell.quoted(ProgramFile.path().toString())));
-    out.flush();
+
     return 0;
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.cli.completion;
 
+import io.gofka.common.ShellCommand;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ enum Shell {
 
   /** Whatever characters the text has. */
   String quoted(String text) {
-    return "'" + (this == FISH ? text.replace("\\", "\\\\") : text).replace("'", "'\\''") + "'";
+    return ShellCommand.quoted(this == FISH ? text.replace("\\", "\\\\") : text);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.platform.config.BrokerConfigs;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -46,9 +47,8 @@ final class Owner {
           throw connection.mistake(
               "'"
                   + kind
-                  + "' has no settings; write for instance 'gofka configs topic "
-                  + kind
-                  + "'");
+                  + "' has no settings; write for instance "
+                  + ShellCommand.of("gofka configs topic %s", kind).inQuotes());
     };
   }
 

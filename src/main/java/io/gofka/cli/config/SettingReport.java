@@ -105,7 +105,7 @@ record SettingReport(String owner, Map<String, DescribedSetting> settings) {
     }
     String meaning = TAG.matcher(described.setting().documentation()).replaceAll("");
     String lines = meaning.replaceAll("(.{1," + MEANING_WIDTH + "})(\\s+|$)", "  $1\n");
-    out.println(lines.stripTrailing());
+    lines.stripTrailing().lines().forEach(out::println);
   }
 
   private static String value(String name, DescribedSetting described) {

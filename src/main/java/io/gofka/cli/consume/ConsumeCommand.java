@@ -1,11 +1,9 @@
 package io.gofka.cli.consume;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -185,7 +183,7 @@ public final class ConsumeCommand implements Callable<Integer> {
           .println(
               ("Warning: group '%s' also commits the records that don't match, so its other"
                       + " consumers won't get them. To only look, leave out --group.")
-                  .formatted(Printable.of(group)));
+                  .formatted(group));
       connection.err().flush();
     }
     var notes =
@@ -251,7 +249,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       return found.error().map(connection::fail).orElse(0);
     }
     if (!endless) {
-      found.error().map(CommandError::message).ifPresent(connection.err()::println);
+      found.error().ifPresent(error -> error.lines().forEach(connection.err()::println));
     }
     return 0;
   }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -20,21 +21,24 @@ final class FormatPrinter implements RecordPrinter {
       Pattern.compile("(?s)%\\{[^}]*}|\\\\x\\p{XDigit}{2}|[%\\\\].?|[^%\\\\]+");
 
   private final TextPrinter text;
+  private final UnaryOperator<RecordPrinter> data;
   private final List<RecordPrinter> pieces = new ArrayList<>();
 
   /**
    * @param text says how keys, values and headers are written
+   * @param data is applied to the parts that come from a record; the format itself may have colours
    * @throws IllegalArgumentException when the format has something unknown
    */
-  FormatPrinter(String format, TextPrinter text) {
+  FormatPrinter(String format, TextPrinter text, UnaryOperator<RecordPrinter> data) {
     this.text = text;
+    this.data = data;
     PIECE.matcher(format).results().map(MatchResult::group).map(this::piece).forEach(pieces::add);
   }
 
   private RecordPrinter piece(String piece) {
     return switch (piece) {
-      case "%s" -> text::writeValue;
-      case "%k" -> text::writeKey;
+      case "%s" -> data.apply(text::writeValue);
+      case "%k" -> data.apply(text::writeKey);
       case "%S" -> of(record -> record.value() == null ? -1 : record.value().length);
       case "%K" -> of(record -> record.key() == null ? -1 : record.key().length);
       case "%h" -> of(record -> text.headers(record, ","));
@@ -80,9 +84,9 @@ final class FormatPrinter implements RecordPrinter {
     return (record, out) -> out.write(bytes);
   }
 
-  private static RecordPrinter of(Function<KafkaRecord<byte[], byte[]>, Object> part) {
-    return (record, out) ->
-        out.write(part.apply(record).toString().getBytes(StandardCharsets.UTF_8));
+  private RecordPrinter of(Function<KafkaRecord<byte[], byte[]>, Object> part) {
+    return data.apply(
+        (record, out) -> out.write(part.apply(record).toString().getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

@@ -10,10 +10,13 @@ import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordPrinter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /** The options that say how {@code consume} prints a record. */
 public final class OutputOptions {
+  private static final String FURTHER_LINES = "    ";
+
   @Option(
       names = {"-d", "--details"},
       description = "Also print time, partition, offset and headers of each record.")
@@ -46,11 +49,26 @@ public final class OutputOptions {
   private String format;
 
   /**
+   * A terminal gets no control character of a record. A pipe or a file gets the record as it is.
+   *
    * @throws IllegalArgumentException when the options are wrong, or contradict each other
    */
   public RecordPrinter printer(
       ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
     checkCombinations(connection.json(), formats);
+    boolean isShown = StandardStreams.isShown();
+    if (format != null) {
+      var text =
+          new TextPrinter(
+              decoder, formats.separator(), false, false, formats.nullText().orElse(""));
+      return new FormatPrinter(format, text, isShown ? ShownRecords::of : UnaryOperator.identity());
+    }
+    RecordPrinter printer = withoutFormat(connection, formats, decoder);
+    return isShown ? new ShownRecords(printer, details ? FURTHER_LINES : "") : printer;
+  }
+
+  private RecordPrinter withoutFormat(
+      ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
     List<Field> fields = columns == null ? List.of() : Field.list(columns);
     if (csv) {
       return exact
@@ -63,12 +81,9 @@ public final class OutputOptions {
     if (columns != null) {
       return ColumnPrinter.withTabs(decoder, fields, formats.nullText().orElse(""));
     }
-    String nullText = formats.nullText().orElse(format == null ? "null" : "");
-    boolean forPeople = format == null && (details || StandardStreams.isShown());
+    String nullText = formats.nullText().orElse("null");
+    boolean forPeople = details || StandardStreams.isShown();
     var text = new TextPrinter(decoder, formats.separator(), details, forPeople, nullText);
-    if (format != null) {
-      return new FormatPrinter(format, text);
-    }
     return forPeople
         ? text
         : new LossWarning(text, formats.nullText().isPresent(), connection.err()::println);

@@ -12,6 +12,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.value.Place;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -124,8 +124,10 @@ record PartitionOffsets(
       if (leader < 0) {
         return new CommandError(
             ErrorCode.LEADER_NOT_AVAILABLE.toString(),
-            "Offline and not read: %s. Start a broker with a replica; 'gofka topics %s' names them."
-                .formatted(names(partitions), partitions.get(0).topic()));
+            "Offline and not read: %s. Start a broker with a replica; %s names them."
+                .formatted(
+                    names(partitions),
+                    ShellCommand.of("gofka topics %s", partitions.get(0).topic()).inQuotes()));
       }
       String address = cluster.knownAddress(leader).map(known -> " at " + known).orElse("");
       String bucket = " A search by time in a tiered topic needs the bucket: see 'gofka tiered'.";
@@ -153,7 +155,7 @@ record PartitionOffsets(
 
   /** All problems as one error. */
   Optional<CommandError> error() {
-    String all = problems.stream().map(CommandError::message).collect(Collectors.joining("\n"));
+    List<String> all = problems.stream().map(CommandError::message).toList();
     return problems.stream().findFirst().map(first -> new CommandError(first.code(), all));
   }
 

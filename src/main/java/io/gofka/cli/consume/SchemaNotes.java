@@ -1,7 +1,6 @@
 package io.gofka.cli.consume;
 
 import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.KafkaRecord;
 import io.gofka.schema.SchemaId;
 import io.gofka.tools.inspect.RecordDecoder;
@@ -37,17 +36,14 @@ public final class SchemaNotes {
     decoder
         .chosen()
         .onMisfit(
-            where ->
-                notes.accept(
-                    Printable.of(where) + " Such records are printed and searched as bytes."));
+            where -> notes.accept(where + " Such records are printed and searched as bytes."));
   }
 
   private void tellAmbiguity(SchemaText text) {
     if (ambiguous.size() < MAX_NOTES && ambiguous.add(text.id().orElseThrow())) {
       notes.accept(
-          Printable.of(
-              "A record with schema %s is ambiguous, and such records are printed and searched as bytes. %s"
-                  .formatted(text.id().orElseThrow(), text.problem().orElseThrow().reason())));
+          "A record with schema %s is ambiguous, and such records are printed and searched as bytes. %s"
+              .formatted(text.id().orElseThrow(), text.problem().orElseThrow().reason()));
     }
   }
 
@@ -60,7 +56,7 @@ public final class SchemaNotes {
     if (trouble.isPresent() && !hasToldTrouble) {
       hasToldTrouble = true;
       notes.accept(
-          Printable.of(RegistryOptions.explain(trouble.get()))
+          RegistryOptions.explain(trouble.get())
               + " Records whose schema is missing are printed and searched as bytes.");
     }
     if (namesSchemas) {
@@ -75,14 +71,13 @@ public final class SchemaNotes {
     if (id.isPresent() && !ambiguous.contains(id.get()) && told.add(part + id.get())) {
       String why = found.get().problem().map(problem -> " (" + problem.reason() + ")").orElse("");
       notes.accept(
-          Printable.of(
-              "The %s at %s@%s: %s%s"
-                  .formatted(
-                      part,
-                      RecordSource.partitionOf(record),
-                      record.offset(),
-                      found.get().label(),
-                      why)));
+          "The %s at %s@%s: %s%s"
+              .formatted(
+                  part,
+                  RecordSource.partitionOf(record),
+                  record.offset(),
+                  found.get().label(),
+                  why));
     }
   }
 }

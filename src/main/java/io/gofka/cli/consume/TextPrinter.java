@@ -1,9 +1,9 @@
 package io.gofka.cli.consume;
 
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
+import io.gofka.common.Printable;
 import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordPrinter;
@@ -56,7 +56,7 @@ record TextPrinter(
     }
     write(out, decoder.valueFormat(), record.value(), ofValue);
     if (details && !record.headers().isEmpty()) {
-      write(out, GAP + "[" + headers(record, ", ") + "]");
+      write(out, GAP + "[" + Printable.of(headers(record, ", ")) + "]");
     }
     for (Optional<SchemaText> schema : List.of(ofKey, ofValue)) {
       if (details && schema.flatMap(SchemaText::json).isPresent()) {
@@ -82,7 +82,7 @@ record TextPrinter(
       throws IOException {
     Optional<String> json = schema.flatMap(SchemaText::json);
     if (labelsUnknown && schema.isPresent() && json.isEmpty()) {
-      write(out, schema.get().label() + ": ");
+      write(out, Printable.of(schema.get().label()) + ": ");
     }
     if (data == null || json.isPresent()) {
       write(out, json.orElse(nullText));

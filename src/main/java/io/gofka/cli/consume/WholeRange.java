@@ -48,7 +48,7 @@ public final class WholeRange {
         .error()
         .ifPresent(
             error -> {
-              throw new GofkaException.Refused(error.message(), error.code());
+              throw new GofkaException.Refused(String.join(" ", error.lines()), error.code());
             });
     return offsets;
   }

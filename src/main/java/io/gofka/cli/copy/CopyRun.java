@@ -108,6 +108,7 @@ final class CopyRun {
 
   private GofkaException with(RuntimeException failure, String outcome) {
     CommandError error = connection.error(failure);
-    return new GofkaException.Refused(error.message() + "\n" + outcome, error.code());
+    String end = error.message().endsWith(".") ? " " : ". ";
+    return new GofkaException.Refused(error.message() + end + outcome, error.code());
   }
 }

@@ -20,6 +20,7 @@ import io.gofka.client.value.Place;
 import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,18 +180,18 @@ public final class CopyTopic implements Callable<Integer> {
     if (dryRun) {
       Map<String, Object> all = new TreeMap<>(plan.settings().first());
       all.putAll(plan.settings().afterwards());
-      var text =
-          new StringBuilder(
-              "Up to %s of %s would be copied to %s%s.\n"
-                  .formatted(
-                      Counts.of(range.offsetCount(), "record"),
-                      topic.name(),
-                      append ? "" : "the new topic ",
-                      shownName));
-      all.forEach((setting, value) -> text.append("  %s=%s\n".formatted(setting, value)));
+      List<String> text = new ArrayList<>();
+      text.add(
+          "Up to %s of %s would be copied to %s%s."
+              .formatted(
+                  Counts.of(range.offsetCount(), "record"),
+                  topic.name(),
+                  append ? "" : "the new topic ",
+                  shownName));
+      all.forEach((setting, value) -> text.add("  %s=%s".formatted(setting, value)));
+      text.add(PlanOptions.UNCHANGED);
       connection.print(
-          text + PlanOptions.UNCHANGED,
-          result.put("offsets", range.offsetCount()).put("settings", new JsonObject(all)));
+          text, result.put("offsets", range.offsetCount()).put("settings", new JsonObject(all)));
       return 0;
     }
     long copied = new CopyRun(there, target, plan).copy(range, check(source, target));

@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.SocketException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
@@ -109,7 +110,7 @@ public final class DashboardCommand implements Callable<Integer> {
             : "The page is read-only; --commands allows changes.";
     connection.nameProfile();
     connection.print(
-        "Dashboard: %s%n%s Ctrl-C stops the dashboard.".formatted(url, rights),
+        List.of("Dashboard: " + url, rights + " Ctrl-C stops the dashboard."),
         JsonObject.of("url", url, "commands", commands));
     connection.out().flush();
   }

@@ -109,7 +109,7 @@ public final class DemoCommand implements Callable<Integer> {
       }
     }
     if (!ending.get()) { // Otherwise the nodes didn't end by themselves.
-      spec.commandLine().getErr().println(problem);
+      problem.lines().forEach(spec.commandLine().getErr()::println);
     }
     end.close();
     return ServerRunner.FAILURE;
@@ -122,7 +122,7 @@ public final class DemoCommand implements Callable<Integer> {
     DemoPlan plan = demo.start(ports -> DemoPlan.of(controllers, brokers, port, httpPort, ports));
     GofkaNode visualizer = demo.awaitPage();
     out.println(DemoText.page(plan));
-    spec.commandLine().getErr().append(DemoText.portsInUse(plan, port, httpPort)).flush();
+    DemoText.portsInUse(plan, port, httpPort).forEach(spec.commandLine().getErr()::println);
     try {
       demo.awaitCluster();
     } catch (IllegalStateException failure) {
@@ -135,7 +135,7 @@ public final class DemoCommand implements Callable<Integer> {
       new DemoTraffic(visualizer).start();
       demo.startShop(plan);
     }
-    out.println(DemoText.started(plan, data, !empty));
+    DemoText.started(plan, data, !empty).forEach(out::println);
     ClassDataArchive.maybeMake();
     new CountDownLatch(1).await();
   }

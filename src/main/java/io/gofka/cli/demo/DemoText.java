@@ -2,7 +2,10 @@ package io.gofka.cli.demo;
 
 import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.ProgramFile;
+import io.gofka.common.Printable;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** What the demo tells its user. */
@@ -14,34 +17,39 @@ final class DemoText {
   }
 
   /** Commands and clients with default settings would reach that program, and not the demo. */
-  static String portsInUse(DemoPlan plan, int port, int httpPort) {
+  static List<String> portsInUse(DemoPlan plan, int port, int httpPort) {
     String bootstrap = plan.brokers().get(0).bootstrap();
     String advice =
         "Another program, perhaps a node, has port %s: %s, or stop that program and start the demo"
-            + " again.%n";
-    return (plan.httpPort() == httpPort ? "" : advice.formatted(httpPort, "use the address above"))
-        + (bootstrap.endsWith(":" + port)
-            ? ""
-            : advice.formatted(port, "give commands --bootstrap " + bootstrap));
+            + " again.";
+    List<String> lines = new ArrayList<>();
+    if (plan.httpPort() != httpPort) {
+      lines.add(advice.formatted(httpPort, "use the address above"));
+    }
+    if (!bootstrap.endsWith(":" + port)) {
+      lines.add(advice.formatted(port, "give commands --bootstrap " + bootstrap));
+    }
+    return lines;
   }
 
   /**
    * @param withTopics whether there is something to read
    */
-  static String started(DemoPlan plan, Optional<Path> data, boolean withTopics) {
-    return """
+  static List<String> started(DemoPlan plan, Optional<Path> data, boolean withTopics) {
+    return Printable.lines(
+        """
     %s and %s are ready for Kafka clients, bootstrap address %s
-    Try: %s %s --bootstrap %s
+    Try: %s
     Ctrl-C stops everything and %s.\
-    """
-        .formatted(
-            amount(plan.controllers().size(), "controller"),
-            amount(plan.brokers().size(), "broker"),
-            plan.bootstrap(),
-            ProgramFile.command(),
-            withTopics ? "consume orders --follow" : "topics create orders",
-            plan.bootstrap(),
-            data.map(folder -> "keeps the data in " + folder).orElse("deletes the data"));
+    """,
+        amount(plan.controllers().size(), "controller"),
+        amount(plan.brokers().size(), "broker"),
+        plan.bootstrap(),
+        (withTopics
+                ? ProgramFile.command().followedBy("consume orders --follow")
+                : ProgramFile.command().followedBy("topics create orders"))
+            .followedBy("--bootstrap %s", plan.bootstrap()),
+        data.map(folder -> "keeps the data in " + folder).orElse("deletes the data"));
   }
 
   private static String amount(int number, String noun) {

@@ -1,6 +1,5 @@
 package io.gofka.cli.doctor;
 
-import io.gofka.cli.text.Printable;
 import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
@@ -19,7 +18,7 @@ final class DiagnosisText {
   /**
    * @param forCluster completes the commands in the remedies for the cluster
    */
-  static String of(Diagnosis diagnosis, UnaryOperator<String> forCluster) {
+  static List<String> of(Diagnosis diagnosis, UnaryOperator<String> forCluster) {
     List<String> lines = new ArrayList<>(List.of("Connection"));
     List<String> skipped = new ArrayList<>();
     boolean isInCluster = false;
@@ -33,13 +32,11 @@ final class DiagnosisText {
         isInCluster = true;
         lines.addAll(List.of("", "Cluster"));
       }
-      lines.add(
-          LINE.formatted(
-              word(finding.status()), finding.check().title(), Printable.of(finding.text())));
+      lines.add(LINE.formatted(word(finding.status()), finding.check().title(), finding.text()));
       finding
           .remedy()
           .map(it -> finding.check().isOfCluster() ? forCluster.apply(it) : it)
-          .ifPresent(it -> lines.add(LINE.formatted("", "", "Remedy: " + Printable.of(it))));
+          .ifPresent(it -> lines.add(LINE.formatted("", "", "Remedy: " + it)));
     }
     lines.add("");
     lines.add(
@@ -48,7 +45,7 @@ final class DiagnosisText {
             : "Not checked after this failure: "
                 + String.join(", ", new LinkedHashSet<>(skipped))
                 + ".");
-    return String.join(System.lineSeparator(), lines);
+    return lines;
   }
 
   private static String word(Status status) {

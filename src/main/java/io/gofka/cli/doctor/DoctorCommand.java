@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.Version;
 import io.gofka.common.Clock;
+import io.gofka.common.Printable;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -127,7 +129,11 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private int write(Bundle bundle, Diagnosis diagnosis) {
-    bundle.add("findings.txt", DiagnosisText.of(diagnosis, UnaryOperator.identity()) + "\n");
+    bundle.add(
+        "findings.txt",
+        DiagnosisText.of(diagnosis, UnaryOperator.identity()).stream()
+            .map(line -> Printable.of(line) + "\n")
+            .collect(Collectors.joining()));
     bundle.add("findings.json", diagnosis.json().encodePrettily() + "\n");
     bundle.add(
         "command-line.txt",

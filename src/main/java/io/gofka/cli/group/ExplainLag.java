@@ -1,11 +1,10 @@
 package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.admin.Partial;
 import io.gofka.common.Clock;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
-import io.gofka.tools.admin.SavedOffsets;
 import io.gofka.tools.lag.GroupSample;
 import io.gofka.tools.lag.LagAdmin;
 import io.gofka.tools.lag.LagCause;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,11 +79,11 @@ final class ExplainLag implements Callable<Integer> {
     }
   }
 
-  private String text(LagCause cause) {
+  private List<String> text(LagCause cause) {
     List<String> lines =
         new ArrayList<>(List.of(group + " " + cause.summary(), cause.evidence(), cause.advice()));
     lines.removeIf(String::isEmpty);
-    String options = connection.clusterOptions();
+    ShellCommand options = connection.clusterOptions();
     for (LagCause.Position position : cause.positions()) {
       TopicPartition partition = position.partition();
       lines.add("");
@@ -96,21 +94,20 @@ final class ExplainLag implements Callable<Integer> {
                   partition,
                   position.owner().isEmpty() ? "" : ", read by " + position.owner()));
       lines.add(
-          "  see:   gofka consume --partition %s --from %s --limit 1 --details%s %s"
-              .formatted(
-                  partition.partition(),
-                  position.offset(),
-                  options,
-                  SavedOffsets.asLastArgument(partition.topic())));
+          "  see:   "
+              + ShellCommand.of(
+                      "gofka consume --partition %s --from %s --limit 1 --details",
+                      partition.partition(), position.offset())
+                  .followedBy(options)
+                  .followedBy("%s", partition.topic()));
       lines.add(
-          "  skip:  gofka groups skip --topic=%s --partition %s --offset %s%s %s"
-              .formatted(
-                  partition.topic(),
-                  partition.partition(),
-                  position.offset(),
-                  options,
-                  SavedOffsets.asLastArgument(group)));
+          "  skip:  "
+              + ShellCommand.of(
+                      "gofka groups skip --topic=%s --partition %s --offset %s",
+                      partition.topic(), partition.partition(), position.offset())
+                  .followedBy(options)
+                  .followedBy("%s", group));
     }
-    return lines.stream().map(Printable::of).collect(Collectors.joining(System.lineSeparator()));
+    return lines;
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import io.gofka.tools.admin.Tools;
 import java.util.List;
@@ -44,7 +45,10 @@ final class GroupLookup {
               + name
               + "'"
               + SimilarName.among(names, name)
-                  .or(() -> SimilarName.among(commands, name).map(near -> "gofka groups " + near))
+                  .or(
+                      () ->
+                          SimilarName.among(commands, name)
+                              .map(near -> ShellCommand.of("gofka groups %s", near).toString()))
                   .map(near -> "; did you mean '" + near + "'?")
                   .orElse("; " + ProgramFile.call("groups") + " lists all"),
           UNKNOWN);

@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupDetails;
@@ -186,7 +185,7 @@ public final class GroupsCommand implements Callable<Integer> {
             return options.carryOut(
                 connection,
                 plans,
-                (all, out) -> lines.forEach(line -> out.println(Printable.of(line))),
+                (all, out) -> lines.forEach(out::println),
                 JsonObject.of("committed", offsets));
           });
     }

@@ -6,6 +6,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.coordinator.group.story.Who;
 import io.gofka.tools.admin.Tools;
 import java.util.List;
@@ -71,8 +72,9 @@ final class RemoveMember implements Callable<Integer> {
             .toList();
     if (ids.size() > 1) {
       throw new GofkaException.Refused(
-          "%s members are called %s; use a member id, which 'gofka groups %s' shows"
-              .formatted(ids.size(), name, group.name()),
+          "%s members are called %s; use a member id, which %s shows"
+              .formatted(
+                  ids.size(), name, ShellCommand.of("gofka groups %s", group.name()).inQuotes()),
           ErrorCode.INVALID_REQUEST.toString());
     }
     return ids.isEmpty() ? name : ids.get(0);

@@ -2,7 +2,6 @@ package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.common.TopicPartition;
@@ -83,7 +82,7 @@ final class SkipRecord implements Callable<Integer> {
             connection.await(Tools.of(kafka).groups().requireNoMembers(group));
           }
           return options.carryOut(
-              connection, List.of(plan), (plans, out) -> out.println(Printable.of(plan + ".")));
+              connection, List.of(plan), (plans, out) -> out.println(plan + "."));
         });
   }
 }

@@ -2,11 +2,11 @@ package io.gofka.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.cli.FirstLine;
 import io.gofka.cli.StandardStreams;
-import java.io.BufferedReader;
+import io.gofka.common.Printable;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public final class Passwords {
     if (console == null || !StandardStreams.isTyped()) {
       return Optional.empty();
     }
-    char[] password = console.readPassword("%s: ", question);
+    char[] password = console.readPassword("%s: ", Printable.of(question));
     return Optional.of(notEmpty(password == null ? "" : new String(password)));
   }
 
@@ -47,8 +47,7 @@ public final class Passwords {
       throw new IllegalArgumentException("Give the new password by --new-password-file");
     }
     try {
-      String line = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-      return notEmpty(line == null ? "" : line);
+      return notEmpty(FirstLine.read().orElse(""));
     } catch (IOException unreadable) {
       throw new IllegalArgumentException("The standard input can't be read", unreadable);
     }

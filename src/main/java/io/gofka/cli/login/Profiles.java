@@ -2,6 +2,7 @@ package io.gofka.cli.login;
 
 import io.gofka.cli.oauth.ProfileLogin;
 import io.gofka.common.OwnerOnlyFiles;
+import io.gofka.common.ShellCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -67,8 +68,8 @@ public record Profiles(Path folder) {
     CommandConfig config = CommandConfig.read(file);
     if (config.hasSecrets() && !access(() -> OwnerOnlyFiles.hasPrivateMode(file))) {
       throw new IllegalArgumentException(
-          "Other users may read the secrets of profile '%s'. Run: chmod 600 %s"
-              .formatted(name, file));
+          "Other users may read the secrets of profile '%s'. Run: %s"
+              .formatted(name, ShellCommand.of("chmod 600 %s", file)));
     }
     if (config.bootstrap().isEmpty()) { // Its login would go to any address.
       throw new IllegalArgumentException(file + ": bootstrap.servers is missing");

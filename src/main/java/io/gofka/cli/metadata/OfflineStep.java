@@ -47,7 +47,9 @@ abstract class OfflineStep implements Callable<Integer> {
     try {
       run();
       return 0;
-    } catch (RecoveryException | StartException | ConfigMistakesException refused) {
+    } catch (ConfigMistakesException mistakes) {
+      return output.fail(new CommandError(REFUSED, mistakes.getMessage().lines().toList()));
+    } catch (RecoveryException | StartException refused) {
       return output.fail(new CommandError(REFUSED, refused.getMessage()));
     } catch (BucketException | ApiException failure) {
       return output.fail(

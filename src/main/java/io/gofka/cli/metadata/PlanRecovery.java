@@ -95,11 +95,12 @@ final class PlanRecovery extends OfflineStep {
         plan(new RecoveryPlanner(nodes, exports, Set.copyOf(lost), new SecureRandom()));
     requireLostNodesStopped(plan);
     PrivateFiles.write(out, RecoveryFiles.encode(plan), output.err());
-    output.print(
-        PlanReport.text(plan)
-            + "\nWrote %s. Run `gofka metadata recover` with this file on %s."
-                .formatted(out, String.join(", ", plan.nodes().keySet())),
-        PlanReport.json(plan).put("file", out.toString()));
+    List<String> lines = new ArrayList<>(PlanReport.lines(plan));
+    lines.add("");
+    lines.add(
+        "Wrote %s. Run `gofka metadata recover` with this file on %s."
+            .formatted(out, String.join(", ", plan.nodes().keySet())));
+    output.print(lines, PlanReport.json(plan).put("file", out.toString()));
   }
 
   private RecoveryPlan plan(RecoveryPlanner planner) {

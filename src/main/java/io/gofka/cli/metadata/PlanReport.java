@@ -1,10 +1,11 @@
 package io.gofka.cli.metadata;
 
-import io.gofka.cli.text.Printable;
+import io.gofka.common.Printable;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A plan for people and for programs. */
@@ -14,22 +15,22 @@ final class PlanReport {
 
   private PlanReport() {}
 
-  static String text(RecoveryPlan plan) {
-    StringBuilder text =
-        new StringBuilder(
-            """
+  static List<String> lines(RecoveryPlan plan) {
+    List<String> text =
+        new ArrayList<>(
+            Printable.lines(
+                """
             Recovery %s of cluster %s.
             New voters: %s.
             The metadata comes from %s, written at %s.
             LATER CHANGES ARE LOST, unless the logs show them: settings, users, ACLs, quotas and empty topics.
             Whatever was deleted later comes back, including users and ACLs.
-            """
-                .formatted(
-                    plan.recovery().name(),
-                    plan.image().clusterId(),
-                    String.join(", ", plan.voters().voters().keySet()),
-                    plan.source(),
-                    Instant.ofEpochMilli(plan.sourceTimestampMs())));
+            """,
+                plan.recovery().name(),
+                plan.image().clusterId(),
+                String.join(", ", plan.voters().voters().keySet()),
+                plan.source(),
+                Instant.ofEpochMilli(plan.sourceTimestampMs())));
     for (RecoveredAccess kind : RecoveredAccess.values()) {
       List<String> names = kind.namesIn(plan.image());
       if (!names.isEmpty()) {
@@ -37,16 +38,14 @@ final class PlanReport {
       }
     }
     plan.findings().forEach((finding, subjects) -> addSection(text, finding.heading(), subjects));
-    return text.toString();
+    return text;
   }
 
-  private static void addSection(StringBuilder text, String heading, List<String> names) {
-    text.append('\n').append(heading).append(":\n");
-    names.stream()
-        .limit(MAX_NAMES)
-        .forEach(name -> text.append("  ").append(Printable.of(name)).append('\n'));
+  private static void addSection(List<String> text, String heading, List<String> names) {
+    text.addAll(List.of("", heading + ":"));
+    names.stream().limit(MAX_NAMES).forEach(name -> text.add("  " + name));
     if (names.size() > MAX_NAMES) {
-      text.append("  and ").append(names.size() - MAX_NAMES).append(" more; --json lists all\n");
+      text.add("  and " + (names.size() - MAX_NAMES) + " more; --json lists all");
     }
   }
 

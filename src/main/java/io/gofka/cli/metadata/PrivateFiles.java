@@ -1,5 +1,6 @@
 package io.gofka.cli.metadata;
 
+import io.gofka.common.HeapShare;
 import io.gofka.common.OwnerOnlyFiles;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.raft.storage.SealedFile;
@@ -18,11 +19,21 @@ import java.nio.file.StandardOpenOption;
 
 /** The files of a recovery. They contain credentials, so only their owner may read them. */
 final class PrivateFiles {
+  /** A file is in the heap twice while it is read. */
+  private static final int MAX_BYTES =
+      (int) Math.min(SealedFile.MAX_CONTENT_BYTES, HeapShare.HEAP_BYTES / 3);
+
   private PrivateFiles() {}
 
   static byte[] read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return in.readNBytes(SealedFile.MAX_CONTENT_BYTES);
+      byte[] content = in.readNBytes(MAX_BYTES + 1);
+      if (content.length > MAX_BYTES) {
+        throw new RecoveryException(
+            "The file %s has more than %s bytes. Check its name. A larger file of a recovery needs a larger heap: -Xmx in GOFKA_OPTS."
+                .formatted(file, MAX_BYTES));
+      }
+      return content;
     } catch (NoSuchFileException missing) {
       throw new RecoveryException("There is no file " + file + ".");
     } catch (IOException failure) {

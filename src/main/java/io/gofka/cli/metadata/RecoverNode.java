@@ -1,6 +1,7 @@
 package io.gofka.cli.metadata;
 
 import io.gofka.cli.PlanOptions;
+import io.gofka.common.Printable;
 import io.gofka.metadata.recovery.RecoveryFiles;
 import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.node.config.NodeConfig;
@@ -38,20 +39,26 @@ final class RecoverNode extends OfflineStep {
       }
       disks.check(plan);
       requireLostNodesStopped(plan);
-      if (!options.confirmsOffline(output, out -> out.println(PlanReport.text(plan)))) {
+      if (!options.confirmsOffline(
+          output,
+          out -> {
+            PlanReport.lines(plan).forEach(out::println);
+            out.println();
+          })) {
         output.print(PlanOptions.UNCHANGED, json.put("done", false));
         return;
       }
       disks.recover(plan);
     }
     output.print(
-        """
+        Printable.lines(
+            """
         Node %s is recovered; its former metadata is kept in %s.
         Keep the lost machines off the network: nodes that reach only each other can serve clients.
         Recover the other nodes, then start all of them. Check topics, settings, users and ACLs.
         Then end the hold on retention, compaction and mirrors:
-          gofka metadata end-hold"""
-            .formatted(node, config.server().dataDir().resolve(FileNodeRecovery.keptFolder(plan))),
+          gofka metadata end-hold""",
+            node, config.server().dataDir().resolve(FileNodeRecovery.keptFolder(plan))),
         json.put("done", true));
   }
 }

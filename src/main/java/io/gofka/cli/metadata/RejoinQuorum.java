@@ -1,5 +1,6 @@
 package io.gofka.cli.metadata;
 
+import io.gofka.common.Printable;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.node.recovery.FileRejoin;
@@ -25,11 +26,12 @@ final class RejoinQuorum extends OfflineStep {
       kept = FileRejoin.prepare(config, data);
     }
     output.print(
-        """
+        Printable.lines(
+            """
         The damaged metadata of node %s is kept in %s.
         Start the node. It copies the metadata and renews its vote, once a majority of the controllers runs without it.
-        If that majority is lost, see docs/disaster-recovery.md."""
-            .formatted(node, kept),
+        If that majority is lost, see docs/disaster-recovery.md.""",
+            node, kept),
         new JsonObject().put("node", node).put("kept", kept.toString()));
   }
 }

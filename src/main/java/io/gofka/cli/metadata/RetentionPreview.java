@@ -1,7 +1,6 @@
 package io.gofka.cli.metadata;
 
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
 import io.gofka.common.Words;
@@ -73,7 +72,7 @@ record RetentionPreview(
   }
 
   private static String names(List<String> all) {
-    return Printable.of(Words.plainList(all, MAX_NAMES));
+    return Words.plainList(all, MAX_NAMES);
   }
 
   JsonObject json() {

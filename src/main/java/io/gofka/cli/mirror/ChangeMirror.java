@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.mirror.SourceOptions.Source;
+import io.gofka.common.ShellCommand;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.AlterMirrorRequest;
@@ -151,9 +152,8 @@ abstract class ChangeMirror implements Callable<Integer> {
       JsonObject json = new JsonObject().put("mirror", name).put("created", true);
       if (mirror == null) {
         String warning =
-            ("Mirror '%s' is created, but the brokers have not read the source within %s s. They may"
-                    + " not reach it: `gofka mirror %s` will tell.")
-                .formatted(name, MAX_WAIT.toSeconds(), name);
+            "Mirror '%s' is created, but the brokers have not read the source within %s s. They may not reach it: `%s` will tell."
+                .formatted(name, MAX_WAIT.toSeconds(), ShellCommand.of("gofka mirror %s", name));
         connection.print(warning, json.put("warning", warning));
         return 0;
       }

@@ -2,9 +2,9 @@ package io.gofka.cli.mirror;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.mirror.status.MirrorStatus.Activity;
@@ -40,25 +40,25 @@ final class MirrorReport {
 
   static void print(MirrorStatus status, PrintWriter out) {
     DescribedMirror mirror = status.mirror();
-    out.println(Printable.of(mirror.name() + ": " + headline(status)));
+    out.println(mirror.name() + ": " + headline(status));
     if (isRestore(mirror)) {
       out.println(
           "Topics: "
               + status.topics().stream().map(TopicStatus::name).collect(Collectors.joining(", ")));
       out.println(
-          "Unless `gofka backup restore` is running, repeat that command, or give up with `gofka mirror remove "
-              + mirror.name()
-              + " --delete-topics`.");
+          "Unless `gofka backup restore` is running, repeat that command, or give up with `"
+              + ShellCommand.of("gofka mirror remove %s --delete-topics", mirror.name())
+              + "`.");
       return;
     }
     if (!mirror.topicPattern().equals(MirrorImage.DEFAULT_TOPICS)) {
-      out.println("Topics: " + Printable.of(mirror.topicPattern()));
+      out.println("Topics: " + mirror.topicPattern());
     }
     if (!mirror.excludePattern().isEmpty()) {
-      out.println("Excluded: " + Printable.of(mirror.excludePattern()));
+      out.println("Excluded: " + mirror.excludePattern());
     }
     if (!mirror.groupPattern().equals(MirrorImage.DEFAULT_GROUPS)) {
-      out.println("Groups: " + Printable.of(mirror.groupPattern()));
+      out.println("Groups: " + mirror.groupPattern());
     }
     if (mirror.acls()) {
       var ended = List.of(TopicState.PROMOTING, TopicState.PROMOTED);
@@ -75,11 +75,11 @@ final class MirrorReport {
     List<String> notes = notes(status);
     if (!notes.isEmpty()) {
       out.println();
-      notes.forEach(note -> out.println(Printable.of(note)));
+      notes.forEach(out::println);
     }
   }
 
-  static String created(MirrorStatus status) {
+  static List<String> created(MirrorStatus status) {
     List<TopicStatus> topics = status.followed();
     String first =
         "Mirror '%s' copies %s (%s) and the offsets of %s from %s."
@@ -94,7 +94,7 @@ final class MirrorReport {
     if (status.topics().isEmpty()) {
       lines.add("The source has no such topic that the mirror may see.");
     }
-    return lines.stream().map(Printable::of).collect(Collectors.joining(System.lineSeparator()));
+    return lines;
   }
 
   static boolean isRestore(DescribedMirror mirror) {

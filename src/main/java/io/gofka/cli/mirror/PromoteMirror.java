@@ -7,7 +7,6 @@ import io.gofka.cli.mirror.PromotionRisks.Risk;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
@@ -158,7 +157,7 @@ final class PromoteMirror implements Callable<Integer> {
     List<String> lines =
         SchemaWarnings.of(new RegistryOptions().find(connection, tools).map(SchemaCache::registry));
     json.put("schemaWarnings", new JsonArray(lines));
-    lines.forEach(line -> say(Printable.of(line)));
+    lines.forEach(this::say);
   }
 
   /**
@@ -197,7 +196,7 @@ final class PromoteMirror implements Callable<Integer> {
           .ifPresent(notes::add);
     }
     json.put("notes", new JsonArray(notes));
-    notes.forEach(note -> say(Printable.of(note)));
+    notes.forEach(this::say);
     var reader = new RiskReader(tools, connection.timeout(), mirror, askedAtMs, promoted, staying);
     printRisks(force ? reader.ofForced() : reader.ofPlanned());
   }
@@ -216,7 +215,7 @@ final class PromoteMirror implements Callable<Integer> {
     }
     json.put("risks", all);
     for (List<Risk> some : byKind.values()) {
-      some.stream().limit(MAX_RISKS_SHOWN).forEach(risk -> say(Printable.of(risk.message())));
+      some.stream().limit(MAX_RISKS_SHOWN).forEach(risk -> say(risk.message()));
       if (some.size() > MAX_RISKS_SHOWN) {
         say(
             "The same holds for %s; --dry-run --json lists all."
@@ -245,7 +244,7 @@ final class PromoteMirror implements Callable<Integer> {
       say(
           "Group %s has %s in %s-%s here, but %s at the source.%s"
               .formatted(
-                  Printable.of(first.group()),
+                  first.group(),
                   offset(first.offset()),
                   first.topic(),
                   first.partition(),
@@ -342,8 +341,7 @@ final class PromoteMirror implements Callable<Integer> {
     var after = repeat(PromotionStep.RECHECK, about(before.keySet()));
     if (!after.waiting().isEmpty()) {
       String unknown = "It isn't known whether the source has had new records since the check: ";
-      return Optional.of(
-          new CommandError("TIMED_OUT", Printable.of(unknown + after.waiting().get(0))));
+      return Optional.of(new CommandError("TIMED_OUT", unknown + after.waiting().get(0)));
     }
     List<String> grown = new ArrayList<>();
     for (CheckedTopic topic : after.topics()) {
@@ -418,7 +416,7 @@ final class PromoteMirror implements Callable<Integer> {
       if (nowMs >= showAtMs && !connection.json()) {
         for (String reason : answer.waiting()) {
           if (!shown.contains(reason)) {
-            connection.err().println("Waiting: " + Printable.of(reason));
+            connection.err().println("Waiting: " + reason);
           }
         }
         connection.err().flush();
@@ -437,7 +435,7 @@ final class PromoteMirror implements Callable<Integer> {
     String message =
         "Still waiting after %s s: %s %s"
             .formatted(limit().toSeconds(), String.join(" ", waiting), outcome);
-    return connection.fail(new CommandError("TIMED_OUT", Printable.of(message)));
+    return connection.fail(new CommandError("TIMED_OUT", message));
   }
 
   private PromoteMirrorRequest about(Set<UUID> topicIds) {

@@ -3,7 +3,6 @@ package io.gofka.cli.mirror;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.Gofka;
 import io.gofka.common.Clock;
@@ -100,7 +99,7 @@ final class RecoverRecords implements Callable<Integer> {
   }
 
   private int refuse(String sentences) {
-    return connection.fail(new CommandError("REFUSED", Printable.of(sentences)));
+    return connection.fail(new CommandError("REFUSED", sentences));
   }
 
   private int recover(DescribedMirror mirror, long askedAtMs, Gofka there, Gofka here) {
@@ -211,7 +210,7 @@ final class RecoverRecords implements Callable<Integer> {
     if (!leftOut.isEmpty()) {
       lines.add("Not compared, so the source may have more in: " + String.join(", ", leftOut));
     }
-    lines.forEach(line -> out.println(Printable.of(line)));
+    lines.forEach(out::println);
   }
 
   private static JsonObject json(Plan plan) {

@@ -2,7 +2,6 @@ package io.gofka.cli.mirror;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
-import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Fault;
@@ -75,7 +74,7 @@ final class VerifyMirror implements Callable<Integer> {
         Result result = verify(topic, verifier, Tools.of(here));
         results.add(result);
         if (!connection.json()) {
-          connection.out().println(Printable.of(result.message));
+          connection.out().println(result.message);
           connection.out().flush();
         }
       }
@@ -102,7 +101,7 @@ final class VerifyMirror implements Callable<Integer> {
                 cause -> List.of("Hidden topics aren't checked: " + cause.getMessage()))
             .await()
             .indefinitely();
-    gaps.forEach(gap -> connection.err().println("Warning, at the source: " + Printable.of(gap)));
+    gaps.forEach(gap -> connection.err().println("Warning, at the source: " + gap));
     connection.err().flush();
   }
 

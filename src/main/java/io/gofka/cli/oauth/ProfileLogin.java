@@ -169,7 +169,7 @@ public final class ProfileLogin {
 
   private ClientException ended(String why) {
     return new ClientException(
-        Kind.LOGIN_REFUSED, why + "; run " + ProgramFile.call("login --profile " + profile));
+        Kind.LOGIN_REFUSED, why + "; run " + ProgramFile.call("login --profile %s", profile));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.common.Clock;
 import io.gofka.common.OwnerOnlyFiles;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.http.IssuerHttp;
 import io.vertx.core.json.JsonObject;
 import java.io.FileInputStream;
@@ -68,7 +69,8 @@ final class TokenFile {
     try {
       if (!OwnerOnlyFiles.hasPrivateMode(file)) {
         throw new ClientException(
-            Kind.LOGIN_REFUSED, "other users may read its tokens; run: chmod 600 " + file);
+            Kind.LOGIN_REFUSED,
+            "other users may read its tokens; run: " + ShellCommand.of("chmod 600 %s", file));
       }
     } catch (NoSuchFileException loggedOut) {
       // The next read tells that.

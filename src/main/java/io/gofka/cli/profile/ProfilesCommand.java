@@ -166,7 +166,7 @@ public final class ProfilesCommand implements Callable<Integer> {
       String addresses = String.join(",", profiles().peek(name).bootstrap());
       String next =
           profiles().peek(name).hasIssuer()
-              ? " Log in with " + ProgramFile.call("login --profile " + name) + "."
+              ? " Log in with " + ProgramFile.call("login --profile %s", name) + "."
               : "";
       output.print(
           "Profile '%s' for %s is saved in %s.%s".formatted(name, addresses, file, next),

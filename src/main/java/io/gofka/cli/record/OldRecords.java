@@ -2,6 +2,7 @@ package io.gofka.cli.record;
 
 import io.gofka.common.Clock;
 import io.gofka.common.SettingValues;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicRisks;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.TopicRules;
@@ -17,12 +18,12 @@ import java.util.Optional;
  * @param retentionMs empty if the topic has no such limit, or if it isn't known
  * @param clusterOptions for the suggested command
  */
-record OldRecords(String topic, Optional<Long> retentionMs, String clusterOptions) {
-  static final OldRecords NONE = new OldRecords("", Optional.empty(), "");
+record OldRecords(String topic, Optional<Long> retentionMs, ShellCommand clusterOptions) {
+  static final OldRecords NONE = new OldRecords("", Optional.empty(), ShellCommand.NONE);
 
   private static final String RETENTION_MS = "retention.ms";
 
-  static OldRecords in(Tools tools, String topic, Duration limit, String clusterOptions) {
+  static OldRecords in(Tools tools, String topic, Duration limit, ShellCommand clusterOptions) {
     Map<String, String> values = TopicRules.settingsOf(tools, topic, limit).await().indefinitely();
     return new OldRecords(
         topic,
@@ -36,10 +37,11 @@ record OldRecords(String topic, Optional<Long> retentionMs, String clusterOption
   }
 
   String warning() {
-    return "the record is older than the %s that %s keeps, so retention may delete it within minutes. To keep such records, run: gofka configs set topic %2$s retention.ms=-1%3$s"
+    return "the record is older than the %s that %s keeps, so retention may delete it within minutes. To keep such records, run: %s"
         .formatted(
             SettingValues.inWords(RETENTION_MS, "" + retentionMs.orElseThrow()),
             topic,
-            clusterOptions);
+            ShellCommand.of("gofka configs set topic %s retention.ms=-1", topic)
+                .followedBy(clusterOptions));
   }
 }

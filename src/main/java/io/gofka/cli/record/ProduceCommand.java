@@ -11,6 +11,7 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
 import io.gofka.common.Clock;
+import io.gofka.common.ShellCommand;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.BadLineException;
 import io.gofka.tools.input.CsvInput;
@@ -333,8 +334,11 @@ public final class ProduceCommand implements Callable<Integer> {
     }
     if (!Files.exists(file)) {
       throw connection.mistake(
-          "There is no file '%s'. To send a text: echo '%s' | gofka produce %s"
-              .formatted(file, file, topic));
+          "There is no file '%s'. To send a text: %s | %s"
+              .formatted(
+                  file,
+                  ShellCommand.of("echo '%s'", file),
+                  ShellCommand.of("gofka produce %s", topic)));
     }
     return Files.newInputStream(file);
   }

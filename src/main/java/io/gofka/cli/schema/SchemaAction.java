@@ -1,9 +1,9 @@
 package io.gofka.cli.schema;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.cli.text.Printable;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.schema.Registry;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,14 +23,17 @@ abstract class SchemaAction implements Callable<Integer> {
     return options.use(connection, cache -> run(cache.registry()));
   }
 
-  /** Prints lines for people, or a record for programs. */
-  final int print(String text, Object record) {
+  /** Prints a sentence for people, or a record for programs. */
+  final int print(String sentence, Object record) {
+    return print(List.of(sentence), record);
+  }
+
+  /** The same for several lines. */
+  final int print(List<String> lines, Object record) {
     if (connection.json()) {
       connection.out().println(RecordJson.of(record).encodePrettily());
     } else {
-      text.lines()
-          .map(line -> Printable.of(line.replace("\t", "  ")))
-          .forEach(connection.out()::println);
+      lines.forEach(line -> connection.out().println(line.replace("\t", "  ")));
     }
     return 0;
   }

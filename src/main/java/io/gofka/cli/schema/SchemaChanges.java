@@ -3,7 +3,6 @@ package io.gofka.cli.schema;
 import static io.gofka.cli.schema.RegistryOptions.await;
 
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.text.Printable;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.tools.schema.Subjects;
@@ -64,8 +63,7 @@ final class SchemaChanges {
     @Mixin private PlanOptions plan;
 
     final int confirmed(List<String> lines, Supplier<Future<?>> change) {
-      boolean wanted =
-          plan.confirms(connection, out -> lines.stream().map(Printable::of).forEach(out::println));
+      boolean wanted = plan.confirms(connection, out -> lines.forEach(out::println));
       if (wanted) {
         await(change.get());
       }

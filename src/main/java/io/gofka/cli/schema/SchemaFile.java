@@ -9,6 +9,7 @@ import io.gofka.tools.schema.Draft;
 import io.gofka.tools.schema.Subjects;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,7 +57,9 @@ abstract class SchemaFile extends SchemaAction {
     @Override
     int run(Registry registry) {
       Draft.Verdict verdict = await(draft().check(registry, subject, given(version)));
-      print(verdict.sentence() + "\n" + String.join("\n", verdict.reasons()), verdict);
+      print(
+          Stream.concat(Stream.of(verdict.sentence()), verdict.reasons().stream()).toList(),
+          verdict);
       return verdict.compatible() ? 0 : ServerRunner.FAILURE;
     }
   }

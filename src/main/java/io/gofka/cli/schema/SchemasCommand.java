@@ -4,7 +4,6 @@ import static io.gofka.cli.schema.RegistryOptions.await;
 
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.schema.Registry;
@@ -14,6 +13,7 @@ import io.gofka.tools.schema.SchemaText;
 import io.gofka.tools.schema.Subjects;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -60,7 +60,7 @@ public final class SchemasCommand extends SchemaAction {
     if (connection.option("--names").isPresent()) {
       List<String> all = await(registry.subjects(prefix, false));
       return new Listing<>("subjects", all, name -> JsonObject.of("subject", name))
-          .printNames(connection, name -> Stream.of(Printable.of(name)));
+          .printNames(connection, Stream::of);
     }
     var rows = await(registry.all(prefix, false, true)).stream().map(Subjects.Row::of).toList();
     return new Listing<>("subjects", rows, RecordJson::of)
@@ -115,11 +115,11 @@ public final class SchemasCommand extends SchemaAction {
           await(Subjects.version(registry, subject, given(version).orElse(Version.LATEST)));
       String text = SchemaText.formatted(shown.schema());
       if (onlyText) {
-        connection.print(text, JsonObject.of("text", text));
+        connection.printDocument(text, JsonObject.of("text", text));
         return 0;
       }
       Subjects.Details details = await(Subjects.details(registry, shown));
-      StringBuilder out = new StringBuilder();
+      List<String> out = new ArrayList<>();
       fact(out, "Subject", subject);
       fact(
           out,
@@ -139,11 +139,13 @@ public final class SchemasCommand extends SchemaAction {
       if (details.referrers() > details.referencedBy().size()) {
         fact(out, "Used by", details.referrers() + " schemas in all");
       }
-      return print(out + "\n" + text, details);
+      out.add("");
+      out.addAll(text.lines().toList());
+      return print(out, details);
     }
 
-    private static void fact(StringBuilder out, String name, Object value) {
-      out.append("%-15s%s\n".formatted(name + ":", value));
+    private static void fact(List<String> out, String name, Object value) {
+      out.add("%-15s%s".formatted(name + ":", value));
     }
   }
 
@@ -175,14 +177,14 @@ public final class SchemasCommand extends SchemaAction {
       Version old =
           await(Subjects.version(registry, subject, all.get(Math.max(0, all.size() - 2))));
       List<String> lines = Difference.of(old.schema(), next.schema());
-      String text =
-          old.version() == next.version() && from == null
-              ? subject + " has only one version."
-              : "--- version %s\n+++ version %s\n%s"
-                  .formatted(
-                      old.version(),
-                      next.version(),
-                      lines.isEmpty() ? "They are the same." : String.join("\n", lines));
+      List<String> text = new ArrayList<>();
+      if (old.version() == next.version() && from == null) {
+        text.add(subject + " has only one version.");
+      } else {
+        text.add("--- version " + old.version());
+        text.add("+++ version " + next.version());
+        text.addAll(lines.isEmpty() ? List.of("They are the same.") : lines);
+      }
       return print(text, new Compared(subject, old.version(), next.version(), lines));
     }
   }

@@ -2,7 +2,6 @@ package io.gofka.cli.scrub;
 
 import io.gofka.cli.ConnectionOptions;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
@@ -53,7 +52,7 @@ record ScrubReport(List<BrokerDamage> brokers) {
         .findFirst()
         .or(() -> waitingAtDamage().stream().map(UnscrubbedReplica::partition).findFirst())
         .map(partition -> options.withClusterOptions(DamagedRange.remedy(partition)))
-        .ifPresent(remedy -> out.println(Printable.of(remedy)));
+        .ifPresent(out::println);
     if (!hasProblems()) {
       out.println(
           options.isComplete()
@@ -85,7 +84,7 @@ record ScrubReport(List<BrokerDamage> brokers) {
   private static void printProblems(BrokerDamage broker, PrintWriter out) {
     for (DamagedRange range : broker.ranges()) {
       String state = range.problem().orElse("The repair is under way.");
-      out.println(Printable.of("Damaged: " + range.place() + ". " + state));
+      out.println("Damaged: " + range.place() + ". " + state);
     }
     long listed = broker.ranges().stream().map(DamagedRange::partition).distinct().count();
     if (broker.damagedReplicas() > listed) {
@@ -93,7 +92,7 @@ record ScrubReport(List<BrokerDamage> brokers) {
           "Damaged: %s on broker %s. Give a topic to list its ranges.%n",
           Counts.of(broker.damagedReplicas() - listed, "more replica"), broker.brokerId());
     }
-    broker.unscrubbed().forEach(replica -> out.println(Printable.of(replica.sentence())));
+    broker.unscrubbed().forEach(replica -> out.println(replica.sentence()));
   }
 
   JsonObject json() {

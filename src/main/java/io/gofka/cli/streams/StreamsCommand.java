@@ -8,6 +8,7 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.GofkaException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.Applications;
@@ -150,7 +151,9 @@ public final class StreamsCommand implements Callable<Integer> {
                           .or(
                               () ->
                                   SimilarName.among(commands, name)
-                                      .map(near -> "gofka streams " + near))
+                                      .map(
+                                          near ->
+                                              ShellCommand.of("gofka streams %s", near).toString()))
                           .map(near -> "; did you mean '" + near + "'?")
                           .orElse("; 'gofka streams' lists all"),
                   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.toString());

@@ -1,7 +1,6 @@
 package io.gofka.cli.streams;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.Counts;
 import io.gofka.streams.StreamsStatus.Phase;
@@ -47,21 +46,13 @@ final class StreamsReport {
     app.stop()
         .ifPresent(
             stop ->
-                out.println(
-                    "An instance stopped "
-                        + age(stop.ageMs())
-                        + " ago: "
-                        + Printable.of(stop.cause())));
-    app.holder().ifPresent(holder -> out.println(Printable.of(holder.sentence()) + "."));
+                out.println("An instance stopped " + age(stop.ageMs()) + " ago: " + stop.cause()));
+    app.holder().ifPresent(holder -> out.println(holder.sentence() + "."));
     for (Summary.Instance instance : app.silent()) {
       out.println(
-          "Instance "
-              + Printable.of(instance.id())
-              + " last reported "
-              + age(instance.ageMs())
-              + " ago.");
+          "Instance " + instance.id() + " last reported " + age(instance.ageMs()) + " ago.");
     }
-    app.notes().forEach(note -> out.println(Printable.of(note)));
+    app.notes().forEach(out::println);
     long skipped = app.skipped();
     if (skipped > 0) {
       out.println(

@@ -1,5 +1,6 @@
 package io.gofka.cli.text;
 
+import io.gofka.common.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

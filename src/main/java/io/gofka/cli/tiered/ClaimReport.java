@@ -2,7 +2,6 @@ package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.text.Times;
 import io.gofka.common.Counts;
@@ -29,10 +28,7 @@ record ClaimReport(ClaimBucketResponse preview) {
   void print(PrintWriter out) {
     if (preview.newLocation()) {
       out.println(
-          Printable.of(
-              "Begins to use "
-                  + preview.location()
-                  + ", which lacks this cluster's latest objects."));
+          "Begins to use " + preview.location() + ", which lacks this cluster's latest objects.");
       out.println("Records that are only in the earlier bucket or prefix can't be read.");
     }
     if (preview.conflict() && preview.marks().isEmpty()) {
@@ -41,21 +37,19 @@ record ClaimReport(ClaimBucketResponse preview) {
     }
     for (ForeignMark mark : preview.marks()) {
       out.println(
-          Printable.of(
-              "Removes mark "
-                  + mark.name()
-                  + ", which another cluster with the same id wrote at "
-                  + time(mark.writtenMs())
-                  + "."));
+          "Removes mark "
+              + mark.name()
+              + ", which another cluster with the same id wrote at "
+              + time(mark.writtenMs())
+              + ".");
     }
     for (LentFolder loan : preview.loans()) {
       out.println(
-          Printable.of(
-              "Stops keeping "
-                  + loan.folder()
-                  + " for cluster "
-                  + loan.borrower()
-                  + ", which has restored a topic from it."));
+          "Stops keeping "
+              + loan.folder()
+              + " for cluster "
+              + loan.borrower()
+              + ", which has restored a topic from it.");
     }
     if (!preview.unused().isEmpty()) {
       out.printf("%nThis cluster doesn't use these uploads, and deletes them after %s:%n", delay());

@@ -3,7 +3,6 @@ package io.gofka.cli.tiered;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.SettingText;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.text.Times;
@@ -139,7 +138,7 @@ final class RestoreTopic implements Callable<Integer> {
           it.latestMs() < 0
               ? ""
               : ", the latest from " + latest.substring(0, latest.lastIndexOf(':')));
-      it.notes().forEach(note -> out.println(Printable.of(note)));
+      it.notes().forEach(out::println);
     }
   }
 
@@ -172,8 +171,10 @@ final class RestoreTopic implements Callable<Integer> {
               + ": give a larger --timeout.");
     }
     table.print(out);
-    out.print(notes.isEmpty() ? "" : System.lineSeparator());
-    notes.forEach(note -> out.println(Printable.of(note)));
+    if (!notes.isEmpty()) {
+      out.println();
+    }
+    notes.forEach(out::println);
   }
 
   private static JsonObject json(RestorableFolder it) {

@@ -2,7 +2,6 @@ package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ApiException;
 import io.gofka.common.Counts;
@@ -95,7 +94,7 @@ final class TierReport {
 
   void print(PrintWriter out, boolean byPartition) {
     if (bucket.isEmpty()) {
-      out.println("Tiered storage is off: " + Printable.of(latest.notShared()) + ".");
+      out.println("Tiered storage is off: " + latest.notShared() + ".");
       return;
     }
     long reach = problems.values().stream().filter(String::isEmpty).count();
@@ -105,16 +104,15 @@ final class TierReport {
             ? "no broker"
             : reach == problems.size() ? all : reach + " of " + problems.size() + " brokers";
     out.println(
-        Printable.of(
-            latest.notShared().isEmpty()
-                ? "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")
-                : "The brokers have no common bucket: " + latest.notShared() + "."));
-    TieredTopic.brokerNotes(problems).forEach(note -> out.println(Printable.of(note)));
-    upkeepProblems.forEach(note -> out.println(Printable.of(note)));
+        latest.notShared().isEmpty()
+            ? "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")
+            : "The brokers have no common bucket: " + latest.notShared() + ".");
+    TieredTopic.brokerNotes(problems).forEach(out::println);
+    upkeepProblems.forEach(out::println);
     for (String folder : latest.lentFolders()) {
       out.println(
           "Nothing is deleted in "
-              + Printable.of(folder)
+              + folder
               + ": another cluster has restored a topic from it. If that cluster is gone, run `gofka tiered claim`.");
     }
     out.println();
@@ -133,8 +131,10 @@ final class TierReport {
       table.print(out);
     }
     List<String> notes = partitionNotes();
-    out.print(notes.isEmpty() ? "" : System.lineSeparator());
-    notes.forEach(note -> out.println(Printable.of(note)));
+    if (!notes.isEmpty()) {
+      out.println();
+    }
+    notes.forEach(out::println);
   }
 
   private void printPartitions(DescribedTierTopic topic, PrintWriter out) {
@@ -151,8 +151,8 @@ final class TierReport {
             });
     table.print(out);
     out.println();
-    out.println("Folder: " + Printable.of(topic.folder()));
-    borrowed(topic).forEach(it -> out.println("Also reads: " + Printable.of(it)));
+    out.println("Folder: " + topic.folder());
+    borrowed(topic).forEach(it -> out.println("Also reads: " + it));
     if (unknownFolders(topic) > 0) {
       String some = Counts.of(unknownFolders(topic), "partition");
       out.println("Also reads: unknown for " + some + ". Don't delete an old folder yet.");

@@ -7,6 +7,7 @@ import io.gofka.client.Setting;
 import io.gofka.client.admin.Partial;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
 import io.gofka.tools.admin.Tools;
@@ -98,8 +99,10 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
         .flatMap(described -> described.partitions().stream())
         .forEach(partition -> led.put(partition.index(), partition));
     String restore =
-        "Its uploaded records can be restored for %s with `gofka tiered restore %s`. "
-            .formatted(Ages.text(Duration.ofMillis(delayMs)), topic);
+        "Its uploaded records can be restored for %s with `%s`. "
+            .formatted(
+                Ages.text(Duration.ofMillis(delayMs)),
+                ShellCommand.of("gofka tiered restore %s", topic));
     if (!led.keySet().equals(endOffsets.keySet()) || endOffsets.containsValue(UNKNOWN)) {
       return Optional.of(
           restore

@@ -1,8 +1,8 @@
 package io.gofka.cli.tiered;
 
 import io.gofka.cli.text.Bytes;
-import io.gofka.cli.text.Printable;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.log.tier.verify.VerifiedPage.State;
 import io.gofka.protocol.message.VerifyTierResponse;
 import io.gofka.protocol.message.VerifyTierResponse.ObjectProblem;
@@ -70,7 +70,7 @@ final class VerifyReport {
       }
     }
     if (!isJson) {
-      out.println(Printable.of(line(partition, problem)));
+      out.println(line(partition, problem));
     } else if (listed.size() < MAX_JSON_PROBLEMS) {
       listed.add(json(partition, problem));
     }
@@ -140,8 +140,8 @@ final class VerifyReport {
       remedies.add(
           "Put missing and damaged objects back, from the bucket's older versions or a backup.");
       remedies.add(
-          "Leaders replace missing objects as far as they can: see `gofka tiered "
-              + topic
+          "Leaders replace missing objects as far as they can: see `"
+              + ShellCommand.of("gofka tiered %s", topic)
               + "`, and verify again.");
     }
     if (hasLostManifest) {
@@ -150,8 +150,11 @@ final class VerifyReport {
     lostEndOffsets.forEach(
         (partition, offset) ->
             remedies.add(
-                "To give up these records and all older ones: gofka records delete %s --partition %s --before %s"
-                    .formatted(topic, partition, offset)));
+                "To give up these records and all older ones: %s"
+                    .formatted(
+                        ShellCommand.of(
+                            "gofka records delete %s --partition %s --before %s",
+                            topic, partition, offset))));
     for (int partition : partitionsWithoutLastMeta) {
       remedies.add(
           "Partition %s has lost its last .meta, which a new leader may wait for. If the partition is unavailable, its records can't be deleted: see \"Lost objects\" in docs/tiered.md."

@@ -5,6 +5,7 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProtectionRule;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicRisks;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.loss.ProtectedTopics;
@@ -41,8 +42,15 @@ final class RecordRefusal {
         .filter(policy -> !TopicRisks.deletes(Map.of(POLICY, policy)) && !policy.isBlank())
         .map(
             policy ->
-                "Topic '%s' has %s=%s: %s. To allow that, and to let retention delete records too, first run: gofka configs set topic %1$s %2$s=compact,delete%5$s"
-                    .formatted(topic, POLICY, policy, HOW, connection.clusterOptions()));
+                "Topic '%s' has %s=%s: %s. To allow that, and to let retention delete records too, first run: %s"
+                    .formatted(
+                        topic,
+                        POLICY,
+                        policy,
+                        HOW,
+                        ShellCommand.of(
+                                "gofka configs set topic %s %s=compact,delete", topic, POLICY)
+                            .followedBy(connection.clusterOptions())));
   }
 
   private static Optional<String> protection(

@@ -6,7 +6,6 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.consume.WholeRange;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.text.PositionText;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.Gofka;
@@ -318,7 +317,7 @@ final class SendBack implements Callable<Integer> {
           group.records(),
           group.places().get(0).replace('-', '@'),
           result.outcome().word(),
-          Printable.of(result.why()));
+          result.why());
     }
     table.print(connection.out());
   }

@@ -7,6 +7,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import java.util.List;
 import java.util.Optional;
@@ -70,8 +71,11 @@ public final class TopicLookup {
     return missing(
         name,
         SimilarName.among(names, name)
-            .or(() -> SimilarName.among(commands, name).map(near -> "gofka topics " + near)),
-        "create it with " + ProgramFile.call("topics create " + name));
+            .or(
+                () ->
+                    SimilarName.among(commands, name)
+                        .map(near -> ShellCommand.of("gofka topics %s", near).toString())),
+        "create it with " + ProgramFile.call("topics create %s", name));
   }
 
   static String missingToDelete(String name, List<String> names) {

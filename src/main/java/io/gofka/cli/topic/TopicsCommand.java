@@ -151,8 +151,7 @@ public final class TopicsCommand implements Callable<Integer> {
                             applications(kafka, all),
                             out),
                     "There are no topics yet. Create one: "
-                        + ProgramFile.command()
-                        + " topics create NAME");
+                        + ProgramFile.command().followedBy("topics create NAME"));
           });
     }
   }

@@ -1,12 +1,12 @@
 package io.gofka.cli.transaction;
 
 import io.gofka.cli.text.Ages;
-import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.Partition;
 import io.gofka.client.OpenTransaction.State;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -80,7 +80,7 @@ record TransactionReport(OpenTransaction open, List<Reader> readers, Set<TopicPa
 
   void print(PrintWriter out) {
     out.println(
-        Printable.of(open.name())
+        open.name()
             + ": "
             + words(open)
             + ", holds back "
@@ -116,9 +116,8 @@ record TransactionReport(OpenTransaction open, List<Reader> readers, Set<TopicPa
               + ".";
       case COMMITTING, ABORTING -> "It ends as soon as these partitions take its markers.";
       case ORPHANED ->
-          "No coordinator knows it, so it never ends by itself: gofka transactions end"
-              + " --producer-id "
-              + open.producerId();
+          "No coordinator knows it, so it never ends by itself: "
+              + ShellCommand.of("gofka transactions end --producer-id %s", open.producerId());
       case UNKNOWN -> "Not all coordinators could be asked for it.";
     };
   }

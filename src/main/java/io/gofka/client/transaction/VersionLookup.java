@@ -7,6 +7,7 @@ import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.vertx.core.Future;
@@ -41,9 +42,9 @@ final class VersionLookup {
                   : Future.failedFuture(
                       new ApiException(
                           ErrorCode.UNSUPPORTED_VERSION,
-                          "the cluster has no transactions; when all its nodes are upgraded, run: kafka-features.sh upgrade --feature "
-                              + FEATURE
-                              + "=2"));
+                          "the cluster has no transactions; when all its nodes are upgraded, run: "
+                              + ShellCommand.of(
+                                  "kafka-features.sh upgrade --feature %s=2", FEATURE)));
             });
   }
 

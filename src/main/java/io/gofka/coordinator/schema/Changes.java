@@ -11,6 +11,7 @@ import static io.gofka.schema.RegistryException.VERSION_NOT_SOFT_DELETED;
 import static io.gofka.schema.RegistryException.VERSION_SOFT_DELETED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.coordinator.schema.SchemaRecord.ConfigSet;
 import io.gofka.coordinator.schema.SchemaRecord.IdRetired;
 import io.gofka.coordinator.schema.SchemaRecord.ModeSet;
@@ -243,8 +244,9 @@ final class Changes {
       throw refusal(
           NOT_PERMITTED,
           "Mirror '%s' copies the topic _schemas, so this registry only reads it. Change schemas"
-              + " at the source, or promote the topic: 'gofka mirror promote %1$s'.",
-          topic.mirror().get());
+              + " at the source, or promote the topic: %s.",
+          topic.mirror().get(),
+          ShellCommand.of("gofka mirror promote %s", topic.mirror().get()).inQuotes());
     }
     if (topic.isReadOnly()) {
       throw refusal(

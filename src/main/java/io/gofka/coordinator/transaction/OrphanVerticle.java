@@ -6,6 +6,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.common.ShellCommand;
 import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.ClaimTransactions.Claim;
 import io.gofka.log.message.ClaimTransactions.Mode;
@@ -201,10 +202,10 @@ public final class OrphanVerticle extends BusVerticle {
     suspects.postpone(orphan, clock.nowMs());
     LOG.warn(
         "{} holds back read_committed consumers, and no coordinator knows it. It isn't aborted,"
-            + " because transaction.partition.verification.enable is false. To abort it: gofka"
-            + " transactions end --producer-id {}",
+            + " because transaction.partition.verification.enable is false. To abort it: {}",
         name(orphan),
-        orphan.writer().producer().producerId());
+        ShellCommand.of(
+            "gofka transactions end --producer-id %s", orphan.writer().producer().producerId()));
   }
 
   private Future<?> end(Unended orphan, Claim claim) {

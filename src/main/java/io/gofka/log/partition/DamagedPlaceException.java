@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.ShellCommand;
 import java.io.IOException;
 
 /** The opening of a log has stopped at damage, and has left the segments as they are. */
@@ -10,7 +11,7 @@ public final class DamagedPlaceException extends IOException {
 
   DamagedPlaceException(DamagedPlace place) {
     super(
-        "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, run `gofka scrub %s --give-up`"
+        "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, run `%s`"
             .formatted(
                 place.path(),
                 place.cut().offset(),
@@ -19,7 +20,7 @@ public final class DamagedPlaceException extends IOException {
                   case IN_TRANSACTION -> ", where a transaction may have ended";
                   case MAY_BE_TORN, CHANGED -> "";
                 },
-                place.partition().topic()));
+                ShellCommand.of("gofka scrub %s --give-up", place.partition().topic())));
     this.place = place;
   }
 

@@ -2,6 +2,7 @@ package io.gofka.metadata.image;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import java.util.Map;
 import java.util.Set;
 import org.pcollections.TreePMap;
@@ -66,8 +67,8 @@ public record MirrorImage(
     if (isRestore()) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,
-          "'%s' is an unfinished restore: repeat `gofka backup restore`, or give it up with `gofka mirror remove %s --delete-topics`"
-              .formatted(name, name));
+          "'%s' is an unfinished restore: repeat `gofka backup restore`, or give it up with `%s`"
+              .formatted(name, ShellCommand.of("gofka mirror remove %s --delete-topics", name)));
     }
   }
 

@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Payload;
 import io.gofka.common.Principal;
+import io.gofka.common.ShellCommand;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.EndMirroring;
 import io.gofka.log.message.FindMirroredEnds;
@@ -168,8 +169,9 @@ final class LocalSteps {
       read(
           pending,
           end.logEndOffset() - 1,
-          "The last batch of %s can't be read from the bucket. Run `gofka tiered %s`."
-              .formatted(pending.atSource(), pending.id().topic()),
+          "The last batch of %s can't be read from the bucket. Run `%s`."
+              .formatted(
+                  pending.atSource(), ShellCommand.of("gofka tiered %s", pending.id().topic())),
           last ->
               found.accept(Filler.is(last) ? Optional.empty() : Optional.of(BatchHeader.of(last))));
     } else {

@@ -2,6 +2,7 @@ package io.gofka.mirror.plan;
 
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.common.GroupType;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Words;
@@ -239,9 +240,14 @@ final class Comparison {
         unnamed++;
       }
     }
-    String sentences =
-        "Not copied by default: %s%s. To copy all topics, run `gofka mirror set %s --topics '.*'`.";
-    report(Kind.TOPICS_LEFT_OUT, "", sentences, names, Words.andMore(unnamed), mirror.name());
+    String sentences = "Not copied by default: %s%s. To copy all topics, run `%s`.";
+    report(
+        Kind.TOPICS_LEFT_OUT,
+        "",
+        sentences,
+        names,
+        Words.andMore(unnamed),
+        ShellCommand.of("gofka mirror set %s --topics '.*'", mirror.name()));
   }
 
   /** Never without its settings: the default retention could delete what the source keeps. */

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import io.gofka.common.Printable;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -41,7 +42,7 @@ public final class ConfigMistakesException extends RuntimeException {
         mistakes.size() > MAX_SHOWN ? "\n  and " + (mistakes.size() - MAX_SHOWN) + " more" : "";
     return mistakes.stream()
         .limit(MAX_SHOWN)
-        .map(mistake -> "\n  " + mistake.message())
+        .map(mistake -> "\n  " + Printable.of(mistake.message()))
         .collect(Collectors.joining("", heading, more));
   }
 }

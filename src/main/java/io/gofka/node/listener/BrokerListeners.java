@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Role;
+import io.gofka.common.ShellCommand;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
@@ -225,14 +226,13 @@ public final class BrokerListeners {
   private void logCorrection(List<String> failures) {
     LOG.error(
         "{} This is the dynamic value of listeners; broker {} listens at {} instead. Alter the"
-            + " value, or delete it to use that of the configuration file: kafka-configs.sh"
-            + " --bootstrap-server {} --alter --entity-type brokers --entity-name {}"
-            + " --delete-config listeners",
+            + " value, or delete it to use that of the configuration file: {}",
         String.join(" ", failures),
         brokerId,
         listeners.actual(),
-        listeners.bootstrapAddresses().get(0),
-        brokerId);
+        ShellCommand.of(
+            "kafka-configs.sh --bootstrap-server %s --alter --entity-type brokers --entity-name %s --delete-config listeners",
+            listeners.bootstrapAddresses().get(0), brokerId));
   }
 
   private static List<Listener> with(List<Listener> some, Listener another) {

@@ -1,6 +1,7 @@
 package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.task.InputOffset;
@@ -78,7 +79,7 @@ final class DeletedInput {
     List<TopicPartition> gaps = withGap(offsets, logs);
     TopicPartition first = gaps.get(0);
     return new GofkaException.Refused(
-        "The offsets %s to %s of %s%s were deleted before %s read them, so its results would lack their records. To go on without these records and keep the state, stop all instances and run: %s. Or compute everything again after: gofka streams reset %5$s"
+        "The offsets %s to %s of %s%s were deleted before %s read them, so its results would lack their records. To go on without these records and keep the state, stop all instances and run: %s. Or compute everything again after: %s"
             .formatted(
                 offsets.get(first).offset(),
                 logs.get(first).logStartOffset() - 1,
@@ -89,18 +90,20 @@ final class DeletedInput {
                     .map(TopicPartition::topic)
                     .distinct()
                     .map(topic -> command(application, topic, gaps))
-                    .collect(Collectors.joining(" && "))),
+                    .collect(Collectors.joining(" && ")),
+                ShellCommand.of("gofka streams reset %s", application)),
         null);
   }
 
   private static String command(String application, String topic, List<TopicPartition> gaps) {
-    return "gofka groups reset %s --topic %s --partition %s --to +0"
-        .formatted(
+    return ShellCommand.of(
+            "gofka groups reset %s --topic %s --partition %s --to +0",
             application,
             topic,
             gaps.stream()
                 .filter(gap -> gap.topic().equals(topic))
                 .map(gap -> String.valueOf(gap.partition()))
-                .collect(Collectors.joining(",")));
+                .collect(Collectors.joining(",")))
+        .toString();
   }
 }

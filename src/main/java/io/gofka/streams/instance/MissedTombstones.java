@@ -2,6 +2,7 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
@@ -186,13 +187,15 @@ final class MissedTombstones {
 
   private GofkaException refusal(TopicKeys.Missing missing, TopicPartition changelog) {
     return new GofkaException.Refused(
-        "Compaction has removed tombstones from %1$s before %2$s read them, so the table still has deleted rows: %3$s in all, with keys such as %4$s. To keep the state, write a tombstone to %1$s again for each key that is only in %5$s. Or compute everything again after: gofka streams reset %2$s. To prevent this, raise the topic's delete.retention.ms above the longest downtime"
+        "Compaction has removed tombstones from %s before %s read them, so the table still has deleted rows: %s in all, with keys such as %s. To keep the state, write a tombstone to %1$s again for each key that is only in %s. Or compute everything again after: %s. To prevent this, raise the topic's delete.retention.ms above the longest downtime"
             .formatted(
                 partition,
                 parts.topics().layout().topology().name(),
                 missing.rows(),
                 missing.examples(),
-                changelog),
+                changelog,
+                ShellCommand.of(
+                    "gofka streams reset %s", parts.topics().layout().topology().name())),
         null);
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.streams.instance;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.common.Loggers;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.KeyRange;
@@ -148,14 +149,16 @@ final class Opening {
     }
     if (at.offset() > log.highWatermark()) {
       throw new GofkaException.Refused(
-          "%s has read %s up to offset %s, but it ends at %s: the topic has been made again, or has lost records. To keep the state, stop all instances and choose where to go on: gofka groups reset %1$s --topic %5$s --partition %6$s --to POSITION. Or compute everything again after: gofka streams reset %1$s"
+          "%s has read %s up to offset %s, but it ends at %s: the topic has been made again, or has lost records. To keep the state, stop all instances and choose where to go on: %s. Or compute everything again after: %s"
               .formatted(
                   layout.topology().name(),
                   input,
                   at.offset(),
                   log.highWatermark(),
-                  input.topic(),
-                  input.partition()),
+                  ShellCommand.of(
+                      "gofka groups reset %s --topic %s --partition %s --to POSITION",
+                      layout.topology().name(), input.topic(), input.partition()),
+                  ShellCommand.of("gofka streams reset %s", layout.topology().name())),
           null);
     }
     return at;
@@ -240,8 +243,12 @@ final class Opening {
           && logs.get(changelog).highWatermark() > 0
           && !parts.states().store().state(changelog).scan(KeyRange.ALL, 1).isEmpty()) {
         throw new GofkaException.Refused(
-            "%s has state in %s, but no offset for %s: its offsets have expired or been deleted, or the state has another input than before. It would count records twice. Set the offsets of the group %1$s, or compute everything again after: gofka streams reset %1$s"
-                .formatted(layout.topology().name(), changelog, inputs.keySet()),
+            "%s has state in %s, but no offset for %s: its offsets have expired or been deleted, or the state has another input than before. It would count records twice. Set the offsets of the group %1$s, or compute everything again after: %s"
+                .formatted(
+                    layout.topology().name(),
+                    changelog,
+                    inputs.keySet(),
+                    ShellCommand.of("gofka streams reset %s", layout.topology().name())),
             null);
       }
     }

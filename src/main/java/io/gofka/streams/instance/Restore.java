@@ -3,6 +3,7 @@ package io.gofka.streams.instance;
 import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Loggers;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.Checkpoint;
@@ -121,12 +122,13 @@ final class Restore {
     if (log.logStartOffset() > 0
         && !parts.options().mayHaveLostState().contains(changelog.topic())) {
       throw new GofkaException.Refused(
-          "The records of %s before offset %s were deleted, so the restored state may lack rows. To go on with the state that is left, add .acceptLostState(\"%s\") before start(). Or compute everything again after: gofka streams reset %s"
+          "The records of %s before offset %s were deleted, so the restored state may lack rows. To go on with the state that is left, add .acceptLostState(\"%s\") before start(). Or compute everything again after: %s"
               .formatted(
                   changelog,
                   log.logStartOffset(),
                   changelog.topic(),
-                  parts.topics().layout().topology().name()),
+                  ShellCommand.of(
+                      "gofka streams reset %s", parts.topics().layout().topology().name())),
           null);
     }
   }

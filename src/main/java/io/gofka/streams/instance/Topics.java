@@ -2,6 +2,7 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
@@ -216,8 +217,10 @@ final class Topics {
   private void requireKept(String changelog) {
     if (shapes.get(changelog).deletesOld()) {
       throw new GofkaException.Refused(
-          "The cleanup.policy of %s includes delete, so the state in it would expire. Change that by: gofka configs set topic %1$s cleanup.policy=compact"
-              .formatted(changelog),
+          "The cleanup.policy of %s includes delete, so the state in it would expire. Change that by: %s"
+              .formatted(
+                  changelog,
+                  ShellCommand.of("gofka configs set topic %s cleanup.policy=compact", changelog)),
           null);
     }
   }
@@ -323,8 +326,11 @@ final class Topics {
         .findFirst()
         .map(
             example ->
-                "%s waits for topics that don't exist: %s. Create them, for instance by: gofka topics create %s"
-                    .formatted(topology.name(), String.join(", ", missing), example));
+                "%s waits for topics that don't exist: %s. Create them, for instance by: %s"
+                    .formatted(
+                        topology.name(),
+                        String.join(", ", missing),
+                        ShellCommand.of("gofka topics create %s", example)));
   }
 
   private void awaitMissing(List<String> missing, Runnable next) {

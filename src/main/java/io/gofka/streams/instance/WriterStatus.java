@@ -1,6 +1,7 @@
 package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
@@ -160,7 +161,7 @@ final class WriterStatus implements StatusFeed.Listener {
               TimeWait.toSecond(ranAtMs),
               TimeWait.toSecond(goneAtMs(topic, heardAtMs)));
     }
-    return "The wait ends when %s goes on; see: gofka streams %1$s. If only its wall-clock timers write there, set app.ignoreWriter(…) or GOFKA_STREAMS_IGNORE_WRITERS=%1$s"
-        .formatted(application);
+    return "The wait ends when %s goes on; see: %s. If only its wall-clock timers write there, set app.ignoreWriter(…) or GOFKA_STREAMS_IGNORE_WRITERS=%1$s"
+        .formatted(application, ShellCommand.of("gofka streams %s", application));
   }
 }

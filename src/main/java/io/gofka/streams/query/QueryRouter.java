@@ -2,6 +2,7 @@ package io.gofka.streams.query;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.value.CodecWaits;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Threads;
@@ -305,13 +306,13 @@ public final class QueryRouter implements StateReader {
         return "this instance hasn't joined its group yet";
       }
       if (pages.mayHaveMoved(question.changelog())) {
-        return "this instance hasn't heard from its group's coordinator for session.timeout.ms, so the task with %s may have moved. Ask another instance, or see: gofka streams %s"
-            .formatted(question.changelog(), application);
+        return "this instance hasn't heard from its group's coordinator for session.timeout.ms, so the task with %s may have moved. Ask another instance, or see: %s"
+            .formatted(question.changelog(), ShellCommand.of("gofka streams %s", application));
       }
       return isLocal()
           ? "the task with %s is being restored, or can't commit".formatted(question.changelog())
-          : "no instance runs the task with %s, or the broker is away. See: gofka streams %s"
-              .formatted(question.changelog(), application);
+          : "no instance runs the task with %s, or the broker is away. See: %s"
+              .formatted(question.changelog(), ShellCommand.of("gofka streams %s", application));
     }
   }
 

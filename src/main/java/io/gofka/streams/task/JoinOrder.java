@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.JoinPlan;
@@ -364,8 +365,12 @@ final class JoinOrder {
           TaskEffect.Subject.MANY_WAITING,
           null,
           () ->
-              "Task %s keeps %s records in its state until the tasks before its join have caught up. If the backlog doesn't fit into the heap, use stateIn(…). To find a task that is behind or stuck: gofka streams describe %s"
-                  .formatted(task.id, waitingRecords(), task.layout().topology().name()));
+              "Task %s keeps %s records in its state until the tasks before its join have caught up. If the backlog doesn't fit into the heap, use stateIn(…). To find a task that is behind or stuck: %s"
+                  .formatted(
+                      task.id,
+                      waitingRecords(),
+                      ShellCommand.of(
+                          "gofka streams describe %s", task.layout().topology().name())));
     }
   }
 
@@ -394,8 +399,11 @@ final class JoinOrder {
         .forEach(lane -> found.add(lane.storedName));
     if (!committed.waiting().stream().allMatch(queue -> found.contains(queue.name()))) {
       throw new GofkaException.Refused(
-          "Records at %s wait for a join that this version of %s has dropped or changed, and would be lost. Run the previous version until it has caught up, or compute everything again after: gofka streams reset %2$s"
-              .formatted(input, task.layout().topology().name()),
+          "Records at %s wait for a join that this version of %s has dropped or changed, and would be lost. Run the previous version until it has caught up, or compute everything again after: %s"
+              .formatted(
+                  input,
+                  task.layout().topology().name(),
+                  ShellCommand.of("gofka streams reset %s", task.layout().topology().name())),
           null);
     }
   }

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import io.gofka.client.Codec;
 import io.gofka.client.GofkaException;
 import io.gofka.client.value.CodecFailures;
+import io.gofka.common.ShellCommand;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.EntryKind;
@@ -83,8 +84,11 @@ final class KeyCodecCheck<K> {
     }
     if (hasLostKeys) {
       throw new StoreException(
-          "Task %s stops: the keys in %s were written by another codec, so their state wouldn't be found. Use a codec that writes the same bytes, give the state a new name, or compute everything again after: gofka streams reset %s"
-              .formatted(task.id, state.changelog(), task.layout().topology().name()),
+          "Task %s stops: the keys in %s were written by another codec, so their state wouldn't be found. Use a codec that writes the same bytes, give the state a new name, or compute everything again after: %s"
+              .formatted(
+                  task.id,
+                  state.changelog(),
+                  ShellCommand.of("gofka streams reset %s", task.layout().topology().name())),
           null);
     }
   }

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.ShellCommand;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.state.StoreException;
@@ -155,7 +156,7 @@ final class MeetingCheck {
         Stream.concat(meeting.own().stream(), meeting.partners().stream()).distinct().toList();
     List<Source<?, ?>> foreign = topics.stream().filter(sample::hasForeignKeys).toList();
     return new StoreException(
-        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. If mapAsync, a join or a processor drops such records, set app.trustPartitioning(…) or GOFKA_STREAMS_TRUST_PARTITIONING=%s to go on with the stored state. Otherwise the records have to move. Add .repartition(name) to %s, and give new names to the state that is computed from it; the state of a stream then begins empty. Or add it, and compute everything again after: gofka streams reset %s"
+        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. If mapAsync, a join or a processor drops such records, set app.trustPartitioning(…) or GOFKA_STREAMS_TRUST_PARTITIONING=%s to go on with the stored state. Otherwise the records have to move. Add .repartition(name) to %s, and give new names to the state that is computed from it; the state of a stream then begins empty. Or add it, and compute everything again after: %s"
             .formatted(
                 task.id,
                 StepRunner.place(task.step),
@@ -164,7 +165,7 @@ final class MeetingCheck {
                 topics.stream().map(Source::topicName).collect(Collectors.joining(",")),
                 (foreign.isEmpty() ? topics : foreign)
                     .stream().map(Source::name).collect(Collectors.joining(" and to ")),
-                task.layout().topology().name()),
+                ShellCommand.of("gofka streams reset %s", task.layout().topology().name())),
         null);
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.streams.task;
 import static io.gofka.streams.task.TopicClocks.MAX_GAP_MS;
 import static io.gofka.streams.task.TopicClocks.QUIET_MS;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Times;
 import java.util.Optional;
@@ -115,11 +116,11 @@ final class Silence {
   /** For a record that is late because time went on without records. */
   static String remedy(TaskSetup setup) {
     boolean isSet = setup.idleAfterMs().isPresent();
-    return "Time has followed %s, because no records came for %s. To load history, or for producers that pause, %s app.idleAfter(…); time goes back only after: gofka streams reset %s"
+    return "Time has followed %s, because no records came for %s. To load history, or for producers that pause, %s app.idleAfter(…); time goes back only after: %s"
         .formatted(
             isSet ? "the wall clock" : "the topic's clock",
             Times.text(setup.idleAfterMs().orElse(QUIET_MS)),
             isSet ? "raise" : "raise the grace or set a longer",
-            setup.layout().topology().name());
+            ShellCommand.of("gofka streams reset %s", setup.layout().topology().name()));
   }
 }

@@ -9,6 +9,7 @@ import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.ShellCommand;
 import io.gofka.streams.Origin;
 import io.gofka.streams.operator.UndecodableStateException;
 import io.gofka.streams.state.StoreException;
@@ -143,12 +144,12 @@ final class StepRunner {
             .map(state -> " Its state is in " + state.changelog() + ".")
             .orElse("");
     return new StoreException(
-        "Task %s stops: %s.%s The record is not at fault: use a codec that reads the stored state, give the state a new name, or compute everything again after: gofka streams reset %s"
+        "Task %s stops: %s.%s The record is not at fault: use a codec that reads the stored state, give the state a new name, or compute everything again after: %s"
             .formatted(
                 task.id,
                 problem(task.stage, step, cause),
                 changelog,
-                task.layout().topology().name()),
+                ShellCommand.of("gofka streams reset %s", task.layout().topology().name())),
         cause);
   }
 

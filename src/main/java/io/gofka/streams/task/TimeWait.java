@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.topology.Node;
@@ -81,8 +82,12 @@ public record TimeWait(Reason reason, String text) {
                 .formatted(String.join(" and ", writers));
     return new TimeWait(
         reason,
-        "%s. %s%s: gofka streams complete %s --until TIME, or completeUntil(…)"
-            .formatted(text, condition, writersFirst, application));
+        "%s. %s%s: %s, or completeUntil(…)"
+            .formatted(
+                text,
+                condition,
+                writersFirst,
+                ShellCommand.of("gofka streams complete %s --until TIME", application)));
   }
 
   TimeWait withDeadline(Node node, long timestampMs) {

@@ -1,6 +1,7 @@
 package io.gofka.streams.topology;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -99,8 +100,9 @@ public final class Layout {
         !other.isInternal()
             ? "Add .repartition(name) to " + other.name() + " before the join"
             : existing.containsKey(other.topicName())
-                ? "The keys have moved: give %s and the state behind it new names, or compute everything again after: gofka streams reset %s"
-                    .formatted(other.name(), topology.name())
+                ? "The keys have moved: give %s and the state behind it new names, or compute everything again after: %s"
+                    .formatted(
+                        other.name(), ShellCommand.of("gofka streams reset %s", topology.name()))
                 : "Leave partitions(\"" + other.name() + "\", …) out, and it is made to fit";
     return new GofkaException.Refused(
         "%s has %s partitions and %s has %s, but they are joined by their keys. %s"
@@ -118,13 +120,13 @@ public final class Layout {
     int stored = existing.getOrDefault(state.changelog(), partitioning.partitions());
     if (stored != partitioning.partitions()) {
       throw new GofkaException.Refused(
-          "%s has %s partitions, but the state %s is stored in %s: the keys have moved. Add .repartition(name) before the state, or compute everything again after: gofka streams reset %s"
+          "%s has %s partitions, but the state %s is stored in %s: the keys have moved. Add .repartition(name) before the state, or compute everything again after: %s"
               .formatted(
                   input.topicName(),
                   partitioning.partitions(),
                   state.name(),
                   stored,
-                  topology.name()),
+                  ShellCommand.of("gofka streams reset %s", topology.name())),
           null);
     }
     partitionings.put(state.changelog(), partitioning);

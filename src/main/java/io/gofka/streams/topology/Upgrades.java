@@ -1,6 +1,7 @@
 package io.gofka.streams.topology;
 
 import io.gofka.client.GofkaException;
+import io.gofka.common.ShellCommand;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -270,8 +271,8 @@ public final class Upgrades {
 
   private static GofkaException refused(String application, String why) {
     return new GofkaException.Refused(
-        "This version of %1$s can't use the state of the one before: %2$s, or compute everything again after: gofka streams reset %1$s"
-            .formatted(application, why),
+        "This version of %s can't use the state of the one before: %s, or compute everything again after: %s"
+            .formatted(application, why, ShellCommand.of("gofka streams reset %s", application)),
         null);
   }
 }

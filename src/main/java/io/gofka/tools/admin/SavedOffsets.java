@@ -1,6 +1,7 @@
 package io.gofka.tools.admin;
 
 import io.gofka.client.TopicPartition;
+import io.gofka.common.ShellCommand;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -20,9 +21,9 @@ public record SavedOffsets(String group, SortedMap<TopicPartition, Long> offsets
   /**
    * One command for each topic, for a POSIX shell.
    *
-   * @param options that choose the cluster, each after a space
+   * @param options that choose the cluster
    */
-  public List<String> commands(String options) {
+  public List<String> commands(ShellCommand options) {
     Map<String, StringJoiner> byTopic = new TreeMap<>();
     offsets.forEach(
         (partition, offset) ->
@@ -32,14 +33,11 @@ public record SavedOffsets(String group, SortedMap<TopicPartition, Long> offsets
     return byTopic.entrySet().stream()
         .map(
             it ->
-                "gofka groups reset --topic=%s --to %s%s %s"
-                    .formatted(it.getKey(), it.getValue(), options, asLastArgument(group)))
+                ShellCommand.of("gofka groups reset --topic=%s --to %s", it.getKey(), it.getValue())
+                    .followedBy(options)
+                    .followedBy("%s", group)
+                    .toString())
         .toList();
-  }
-
-  /** A name as the last argument of a command, for a POSIX shell. */
-  public static String asLastArgument(String name) {
-    return name.matches("\\w[\\w.-]*") ? name : "-- '" + name.replace("'", "'\\''") + "'";
   }
 
   public JsonArray json() {

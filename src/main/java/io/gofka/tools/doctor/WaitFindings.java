@@ -1,5 +1,6 @@
 package io.gofka.tools.doctor;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.WaitReason;
 import io.gofka.common.Words;
@@ -100,14 +101,14 @@ public final class WaitFindings {
       case LAST_COPY ->
           new Advice(
               "The last copy of committed records may be on " + awaited + ".",
-              "%s Only if that is impossible, give these records up with '%s'."
+              "%s Only if that is impossible, give these records up with %s."
                   .formatted(bringBack(election, election.awaited()), command(election)));
       case CRASH ->
           new Advice(
               "The other replicas may have lost records in a crash, which may still be on "
                   + awaited
                   + ".",
-              "%s Otherwise the best available log leads within five minutes, or at once with '%s'."
+              "%s Otherwise the best available log leads within five minutes, or at once with %s."
                   .formatted(bringBack(election, election.awaited()), command(election)));
       case DIVERGED -> choiceOfLogs(election);
     };
@@ -126,7 +127,7 @@ public final class WaitFindings {
           "Records are left only on "
               + awaited
               + ". They may be the last copy, but may include deleted or uncommitted records.",
-          "Serve these records with '%s', or set them aside with '%s'."
+          "Serve these records with %s, or set them aside with %s."
               .formatted(command(election, otherIds), command(election)));
     }
     boolean areAwaitedLogsEmpty =
@@ -139,14 +140,14 @@ public final class WaitFindings {
       return new Advice(
           "All records are deleted on %s, but not on broker %s."
               .formatted(awaited, longest.orElseThrow().brokerId()),
-          "Serve the old records again with '%s', and check the consumer groups' offsets, because new records may reuse offsets. Or keep the old records deleted with '%s'."
+          "Serve the old records again with %s, and check the consumer groups' offsets, because new records may reuse offsets. Or keep the old records deleted with %s."
               .formatted(command(election), command(election, otherIds)));
     }
     return new Advice(
         "The best log and the log of "
             + awaited
             + " have different records at the same offsets, and both may be committed.",
-        "Choose a log; the other log's records are set aside. '%s' shows the logs, and asks."
+        "Choose a log; the other log's records are set aside. %s shows the logs, and asks."
             .formatted(command(election)));
   }
 
@@ -177,16 +178,16 @@ public final class WaitFindings {
 
   private String command(Election election, List<Integer> unwanted) {
     List<Integer> without = withGivenUp(unwanted);
-    String command =
-        "gofka cluster elect-leaders --without "
-            + without.stream().map(String::valueOf).collect(Collectors.joining(","));
-    return election.hasAvailableLogOn(without, running)
-        ? command
-            + " --topic "
-            + election.partition().topic()
-            + " --partition "
-            + election.partition().partition()
-        : command;
+    ShellCommand command =
+        ShellCommand.of(
+            "gofka cluster elect-leaders --without %s",
+            without.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    return (election.hasAvailableLogOn(without, running)
+            ? command.followedBy(
+                "--topic %s --partition %s",
+                election.partition().topic(), election.partition().partition())
+            : command)
+        .inQuotes();
   }
 
   private List<Integer> withGivenUp(List<Integer> brokers) {

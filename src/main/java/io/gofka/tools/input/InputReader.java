@@ -1,12 +1,16 @@
 package io.gofka.tools.input;
 
+import io.gofka.common.HeapShare;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Cuts the input into the pieces that become records. No more than one piece is in memory. */
 public interface InputReader {
   /** More can't be sent: it doesn't fit into the client's buffer. */
-  int MAX_BYTES = 32 << 20;
+  int MAX_SENT_BYTES = 32 << 20;
+
+  /** A piece is in the heap several times: as bytes, as text, and in a batch. */
+  int MAX_BYTES = (int) Math.min(MAX_SENT_BYTES, HeapShare.HEAP_BYTES / 4);
 
   /**
    * The next piece; empty at the end of the input.
@@ -20,6 +24,10 @@ public interface InputReader {
 
   static BadLineException tooLong(int maxBytes) {
     return new BadLineException(
-        "longer than " + maxBytes + " bytes, which is more than can be sent");
+        maxBytes < MAX_SENT_BYTES
+            ? "longer than %s bytes, which is the limit for a heap of %s MB; split it into several records, or give Java a larger heap with -Xmx in GOFKA_OPTS"
+                .formatted(maxBytes, HeapShare.HEAP_BYTES >> 20)
+            : "longer than %s bytes, which is more than can be sent; split it into several records"
+                .formatted(maxBytes));
   }
 }

@@ -92,7 +92,8 @@ public final class JsonReader implements InputReader {
 
   private void store(long at, byte next) {
     if (at < MAX_BYTES) {
-      piece = at < piece.length ? piece : Arrays.copyOf(piece, 2 * piece.length);
+      piece =
+          at < piece.length ? piece : Arrays.copyOf(piece, Math.min(MAX_BYTES, 2 * piece.length));
       piece[(int) at] = next;
     }
   }

@@ -1,10 +1,12 @@
 package io.gofka.tools.input;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Cuts an input into lines of UTF-8. Windows line ends are ends, too. */
@@ -18,7 +20,13 @@ public final class LineReader implements InputReader {
   private int end;
   private long number;
 
-  private LineReader(InputStream in, int maxLineBytes) {
+  /** Whether the rest of a refused line is still unread. */
+  private boolean isInRefusedLine;
+
+  /**
+   * @param in UTF-8
+   */
+  public LineReader(InputStream in, int maxLineBytes) {
     this.in = in;
     this.maxLineBytes = maxLineBytes;
   }
@@ -46,31 +54,48 @@ public final class LineReader implements InputReader {
 
   @Override
   public Optional<byte[]> next() throws IOException, BadLineException {
+    while (isInRefusedLine && fill()) {
+      isInRefusedLine = !passLineEnd();
+    }
     if (!fill()) {
       return Optional.empty();
     }
     number++;
-    ByteArrayOutputStream line = new ByteArrayOutputStream(0);
-    boolean tooLong = false;
+    // An array that doubles would need three times the limit before the line is refused.
+    List<byte[]> parts = new ArrayList<>();
+    int size = 0;
     boolean complete = false;
     while (!complete && fill()) {
       int from = position;
-      while (position < end && buffer[position] != '\n') {
-        position++;
+      complete = passLineEnd();
+      int length = position - from - (complete ? 1 : 0);
+      size += length;
+      if (size > maxLineBytes) {
+        isInRefusedLine = !complete; // The refusal doesn't wait for an end that may never come.
+        throw InputReader.tooLong(maxLineBytes);
       }
-      complete = position < end;
-      tooLong |= line.size() + (position - from) > maxLineBytes;
-      if (tooLong) {
-        line.reset();
-      } else {
-        line.write(buffer, from, position - from);
+      parts.add(Arrays.copyOfRange(buffer, from, from + length));
+    }
+    return Optional.of(withoutReturn(joined(parts, size)));
+  }
+
+  private static byte[] joined(List<byte[]> parts, int size) {
+    if (parts.size() == 1) {
+      return parts.get(0);
+    }
+    ByteBuffer line = ByteBuffer.allocate(size);
+    parts.forEach(line::put);
+    return line.array();
+  }
+
+  /** Moves behind the next line end. Returns false if the buffer has no line end. */
+  private boolean passLineEnd() {
+    while (position < end) {
+      if (buffer[position++] == '\n') {
+        return true;
       }
-      position += complete ? 1 : 0;
     }
-    if (tooLong) {
-      throw InputReader.tooLong(maxLineBytes);
-    }
-    return Optional.of(withoutReturn(line.toByteArray()));
+    return false;
   }
 
   private static byte[] withoutReturn(byte[] line) {

@@ -1,5 +1,6 @@
 package io.gofka.tools.input;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -10,7 +11,8 @@ public final class WholeReader implements InputReader {
   private boolean done;
 
   public WholeReader(InputStream in) {
-    this.in = in;
+    this.in =
+        new BufferedInputStream(in); // In Java 17, FileInputStream.readNBytes fails on a pipe.
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gofka.tools.removal;
 import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.tools.admin.ClusterDescription.Broker;
@@ -154,8 +155,11 @@ public final class RemovalPlanner {
               why ->
                   refuse(
                       Code.CANNOT_CORDON,
-                      "Broker %1$s can't be cordoned (%2$s), so it could get new replicas. Run 'gofka cluster balance --drain %1$s', stop the node, and remove it then."
-                          .formatted(id, why)));
+                      "Broker %s can't be cordoned (%s), so it could get new replicas. Run %s, stop the node, and remove it then."
+                          .formatted(
+                              id,
+                              why,
+                              ShellCommand.of("gofka cluster balance --drain %s", id).inQuotes())));
     }
   }
 
@@ -193,9 +197,9 @@ public final class RemovalPlanner {
             ? "There is no leader to copy %s from. Start the brokers that have the other replicas."
             : "Broker "
                 + id
-                + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let another replica lead with 'gofka cluster elect-leaders --without "
-                + id
-                + "'.");
+                + " may have the last in-sync replica of %s. Start the missing brokers. To give up these records, delete the topic, or let another replica lead with "
+                + ShellCommand.of("gofka cluster elect-leaders --without %s", id).inQuotes()
+                + ".");
     checkTargets(drain);
     warnOfRefusedWrites();
     if (node.broker().isPresent()) {

@@ -2,6 +2,7 @@ package io.gofka.tools.removal;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Fault;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalanceRun;
@@ -263,11 +264,16 @@ public final class RemovalRun {
 
   private String liftCordon() {
     if (replacedCordon.isPresent()) {
-      return "'gofka configs set broker %s cordoned.log.dirs=%s' restores its former cordon."
-          .formatted(nodeId, replacedCordon.get());
+      return "%s restores its former cordon."
+          .formatted(
+              ShellCommand.of(
+                      "gofka configs set broker %s cordoned.log.dirs=%s",
+                      nodeId, replacedCordon.get())
+                  .inQuotes());
     }
-    return "'gofka configs unset broker %s cordoned.log.dirs' lets it take replicas."
-        .formatted(nodeId);
+    return "%s lets it take replicas."
+        .formatted(
+            ShellCommand.of("gofka configs unset broker %s cordoned.log.dirs", nodeId).inQuotes());
   }
 
   private Outcome outcome(End end, List<Refusal> refusals, List<String> notes) {

@@ -1,6 +1,7 @@
 package io.gofka.tools.scrub;
 
 import io.gofka.common.OffsetRange;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import java.util.Optional;
 
@@ -29,9 +30,7 @@ public record DamagedRange(
 
   /** For all damage without a repair. */
   public static String remedy(TopicPartition partition) {
-    return ("If a replica is down, start its broker; the repair is then automatic."
-            + " If no replica has a good copy, 'gofka scrub %s --give-up' names the lost offsets,"
-            + " and lets consumers go on without them.")
-        .formatted(partition.topic());
+    return "If a replica is down, start its broker; the repair is then automatic. If no replica has a good copy, %s names the lost offsets, and lets consumers go on without them."
+        .formatted(ShellCommand.of("gofka scrub %s --give-up", partition.topic()).inQuotes());
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.cli.consume;
 
 import static io.gofka.tools.input.Records.printed;
 import static io.gofka.tools.input.Records.utf8;
+import static java.util.function.UnaryOperator.identity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,10 +52,12 @@ class PrintersTest {
     assertEquals(
         "orders 3 4711 1767258840000 null -1 27 h=1,i=2 0.00000001\t%\\\0é\n",
         printed(
-            new FormatPrinter("%t %p %o %T %k %K %S %h %{value.a}\\t%%\\\\\\x00é\\n", PLAIN),
+            new FormatPrinter(
+                "%t %p %o %T %k %K %S %h %{value.a}\\t%%\\\\\\x00é\\n", PLAIN, identity()),
             ORDER));
     for (String wrong : List.of("%z", "a%", "\\q", "\\x1", "%{}", "%{value", "%{status}")) {
-      assertThrows(IllegalArgumentException.class, () -> new FormatPrinter(wrong, PLAIN), wrong);
+      assertThrows(
+          IllegalArgumentException.class, () -> new FormatPrinter(wrong, PLAIN, identity()), wrong);
     }
   }
 

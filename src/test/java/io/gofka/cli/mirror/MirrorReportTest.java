@@ -62,7 +62,8 @@ class MirrorReportTest {
         """,
         text(status));
     assertEquals(
-        "Mirror 'old' copies 2 topics (3 partitions) and the offsets of 2 groups from kafka-1:9092.",
+        List.of(
+            "Mirror 'old' copies 2 topics (3 partitions) and the offsets of 2 groups from kafka-1:9092."),
         MirrorReport.created(status));
   }
 

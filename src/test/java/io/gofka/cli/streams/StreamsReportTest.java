@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.Terminal;
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.InstanceReport.Operator;
@@ -48,7 +49,7 @@ class StreamsReportTest {
     StringWriter text = new StringWriter();
     StreamsReport.print(
         Shop.summary(1, report("shop-0", 0, List.of(), skipping(0, 1_000), skipping(1, 2))),
-        new PrintWriter(text));
+        Terminal.of(new PrintWriter(text)));
 
     assertTrue(text.toString().contains("The tasks have skipped 1,002 records"), text.toString());
   }
@@ -72,8 +73,8 @@ class StreamsReportTest {
     Summary app = Summary.of(Shop.readerOf(stop).application(), drops, 0, Shop.NOW_MS);
     StringWriter text = new StringWriter();
 
-    StreamsReport.printList(List.of(app), new PrintWriter(text));
-    StreamsReport.print(app, new PrintWriter(text));
+    StreamsReport.printList(List.of(app), Terminal.of(new PrintWriter(text)));
+    StreamsReport.print(app, Terminal.of(new PrintWriter(text)));
     assertFalse(SummaryJson.of(app, List.of(), false).encode().contains("bad order"));
 
     assertEquals(
@@ -124,7 +125,7 @@ class StreamsReportTest {
                 task("by-customer-0", Phase.STANDBY, 3, -1)),
             report("shop-1", 0, half, task("by-customer-0", Phase.RESTORING, 810_000, -1)),
             report("dead\n", 90_000, half)),
-        new PrintWriter(text));
+        Terminal.of(new PrintWriter(text)));
     assertEquals(
         """
         shop: 2 instances, 4 tasks, 1 unassigned, 1 stuck, 1 restoring

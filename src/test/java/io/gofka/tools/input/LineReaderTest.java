@@ -77,6 +77,13 @@ class LineReaderTest {
     assertEquals("line 4", reader.place());
   }
 
+  @Test
+  void lineIsRefusedWithoutWaitingForItsEnd() throws Exception {
+    LineReader reader = LineReader.of(new Typed("123456"), Optional.empty(), 5);
+
+    assertThrows(BadLineException.class, reader::next);
+  }
+
   /** Otherwise somebody who types lines would see the first one sent when he types the second. */
   @Test
   void typedLineIsReadWithoutWaitingForTheNextOne() throws Exception {

@@ -4,6 +4,7 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.common.ShellCommand;
 import io.gofka.metadata.decision.Features;
 import io.gofka.platform.config.GroupConfig;
 import io.gofka.protocol.ApiKey;
@@ -48,9 +49,8 @@ public final class GroupApis {
         ? Optional.empty()
         : Optional.of(
             type
-                + " groups are switched off; when all nodes run this release, run: kafka-features.sh upgrade --feature "
-                + feature
-                + "=1");
+                + " groups are switched off; when all nodes run this release, run: "
+                + ShellCommand.of("kafka-features.sh upgrade --feature %s=1", feature));
   }
 
   private static Optional<GroupType> typeOf(ApiKey key) {

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -103,7 +104,7 @@ final class GroupCommands {
             "The offsets of " + group + " can’t be shown.",
             gofka -> Tools.of(gofka).groups().committedOffsets(group))
         .map(offsets -> new SavedOffsets(group, offsets))
-        .map(it -> new Offsets(it.json(), it.commands("")));
+        .map(it -> new Offsets(it.json(), it.commands(ShellCommand.NONE)));
   }
 
   private Future<JsonObject> history(Arguments wanted) {

@@ -2,6 +2,7 @@ package io.gofka.log.shard.opening;
 
 import io.gofka.common.Loggers;
 import io.gofka.common.OffsetRange;
+import io.gofka.common.ShellCommand;
 import io.gofka.log.aside.SetAsideNote;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.aside.TailCopy;
@@ -100,10 +101,10 @@ public final class LastResort {
     }
     placeholder.write(file);
     LOG.error(
-        "{}: the disk has damaged {}, and the partition has no other replica. Consumers wait there until you run `gofka scrub {} --give-up`",
+        "{}: the disk has damaged {}, and the partition has no other replica. Consumers wait there until you run `{}`",
         place.partition(),
         new OffsetRange(place.cut().offset(), placeholder.endOffset()),
-        place.partition().topic());
+        ShellCommand.of("gofka scrub %s --give-up", place.partition().topic()));
     if (placeholder.endPosition() == file.size()) {
       LOG.error(
           "{}: the damage reaches the end of the log, so it may have destroyed unsynced records from offset {} on, too. New records get these offsets: check the offsets of the consumer groups",

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.shell;
 
+import io.gofka.common.ShellCommand;
 import java.util.OptionalInt;
 
 /**
@@ -15,8 +16,10 @@ public record LostVote(OptionalInt numericId, boolean isBeingRenewed) {
 
   String remedy() {
     String number = numericId.isPresent() ? Integer.toString(numericId.getAsInt()) : "N";
-    return "For a new vote: 'gofka cluster remove-controller %1$s', then 'gofka cluster add-controller %1$s'"
-            .formatted(number)
+    return "For a new vote: %s, then %s"
+            .formatted(
+                ShellCommand.of("gofka cluster remove-controller %s", number).inQuotes(),
+                ShellCommand.of("gofka cluster add-controller %s", number).inQuotes())
         + (numericId.isPresent() ? "" : ", with the number N that 'gofka cluster' shows for it")
         + ". Both need a quorum; if the majority of the controllers is lost, see docs/disaster-recovery.md";
   }

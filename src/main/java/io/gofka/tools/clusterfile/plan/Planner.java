@@ -7,6 +7,7 @@ import static io.gofka.tools.clusterfile.plan.Change.Action.DELETE;
 
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.Counts;
+import io.gofka.common.ShellCommand;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.Kind;
@@ -109,8 +110,13 @@ public final class Planner {
     if (replicas != actual.replicas()) {
       steps.conflict(
           wanted.line(),
-          "topic %s has %s, and the file has %s. Change the file, or move the data with 'gofka topics set-replicas %1$s --replicas %3$s'"
-              .formatted(name, Counts.of(actual.replicas(), "replica"), replicas));
+          "topic %s has %s, and the file has %s. Change the file, or move the data with %s"
+              .formatted(
+                  name,
+                  Counts.of(actual.replicas(), "replica"),
+                  replicas,
+                  ShellCommand.of("gofka topics set-replicas %s --replicas %s", name, replicas)
+                      .inQuotes()));
     }
     alterSettings(Kind.TOPICS, name, wanted.settings(), actual.own(), actual.effective());
   }

@@ -6,6 +6,7 @@ import static io.gofka.common.ProtectionRule.UNPROTECTED_PATTERN;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.Counts;
 import io.gofka.common.ProtectionRule;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
@@ -50,7 +51,11 @@ final class ProtectionCheck {
         "The pattern %s protects %s.%s"
             .formatted(
                 rule.pattern().orElseThrow(), Counts.of(covered.size(), "topic"), exceptions);
-    String endLift = "Run 'gofka configs unset broker all %s'.".formatted(UNPROTECTED_PATTERN);
+    String endLift =
+        "Run %s."
+            .formatted(
+                ShellCommand.of("gofka configs unset broker all %s", UNPROTECTED_PATTERN)
+                    .inQuotes());
     if (covered.isEmpty() && topics.gaps().isEmpty()) {
       verdict.warn(
           Cause.NO_TOPIC_PROTECTED,

@@ -1,5 +1,6 @@
 package io.gofka.tools.doctor.cluster;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
 import io.gofka.tools.admin.Retention;
 import io.gofka.tools.admin.Tools;
@@ -51,8 +52,13 @@ final class RetentionCheck {
                         values.entrySet().stream()
                             .map(it -> it.getKey() + " on " + Words.named("broker", it.getValue()))
                             .collect(Collectors.joining(", and "))),
-                "Give %s the same value in all files, or run 'gofka configs set broker all %1$s=VALUE'."
-                    .formatted(Retention.brokerSetting(name)));
+                "Give %s the same value in all files, or run %s."
+                    .formatted(
+                        Retention.brokerSetting(name),
+                        ShellCommand.of(
+                                "gofka configs set broker all %s=VALUE",
+                                Retention.brokerSetting(name))
+                            .inQuotes()));
           }
         });
     return verdict.orPassed(

@@ -13,6 +13,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.HeartbeatRequest;
@@ -142,16 +143,7 @@ final class RightsCheck {
       String topic, String text, List<Operation> operations, boolean isHidden) {
     String commands =
         operations.stream()
-            .map(
-                it ->
-                    "'gofka acls allow %s %s --topic %s%s'"
-                        .formatted(
-                            user.orElse("USER"),
-                            it.role,
-                            topic,
-                            it == Operation.READ
-                                ? " --group " + intent.group().orElse("GROUP")
-                                : ""))
+            .map(it -> allowing(it, topic).inQuotes())
             .collect(Collectors.joining(" or "));
     Set<Acl.Operation> lacking = EnumSet.noneOf(Acl.Operation.class);
     operations.forEach(it -> lacking.add(it.inAcl));
@@ -164,6 +156,15 @@ final class RightsCheck {
         Cause.TOPIC_NOT_ALLOWED,
         denials.text(text),
         denials.remedy("An administrator can run " + commands + "."));
+  }
+
+  private ShellCommand allowing(Operation operation, String topic) {
+    ShellCommand command =
+        ShellCommand.of(
+            "gofka acls allow %s %s --topic %s", user.orElse("USER"), operation.role, topic);
+    return operation == Operation.READ
+        ? command.followedBy("--group %s", intent.group().orElse("GROUP"))
+        : command;
   }
 
   /** Empty if the user can't read them. */
@@ -198,8 +199,11 @@ final class RightsCheck {
         Denials denials =
             Denials.among(acls(), user, Acl.Type.GROUP, group, Set.of(Acl.Operation.READ));
         String advice =
-            "An administrator can run 'gofka acls allow %s read --group %s'."
-                .formatted(user.orElse("USER"), group);
+            "An administrator can run %s."
+                .formatted(
+                    ShellCommand.of(
+                            "gofka acls allow %s read --group %s", user.orElse("USER"), group)
+                        .inQuotes());
         return Finding.failure(
             Check.GROUP,
             Cause.GROUP_NOT_ALLOWED,

@@ -113,7 +113,7 @@ public final class ClientConnection extends ConnectionOptions {
     try {
       return reading.get();
     } catch (IllegalArgumentException wrong) {
-      throw mistakes(Sentences.begin(wrong.getMessage()));
+      throw mistake(Sentences.begin(wrong.getMessage()));
     }
   }
 

@@ -174,11 +174,6 @@ public class CommandOutput {
     return new ParameterException(spec.commandLine(), message);
   }
 
-  /** The same with a line for each mistake. */
-  final ParameterException mistakes(String lines) {
-    return new ListedMistakes(spec.commandLine(), lines);
-  }
-
   /**
    * Prints why a command has failed.
    *

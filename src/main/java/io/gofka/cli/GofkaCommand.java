@@ -159,11 +159,7 @@ public final class GofkaCommand implements Callable<Integer> {
       return USAGE;
     }
     CommandLine where = mistake.getCommandLine();
-    if (mistake instanceof ListedMistakes) {
-      message.lines().forEach(err::println);
-    } else {
-      err.println(message);
-    }
+    err.println(message);
     where.setUsageHelpWidth(ONE_LINE);
     err.withColours().println(oneLine(where.getHelp().fullSynopsis()).strip());
     ShellCommand command = CommandLineMistake.call(ProgramFile.command(), where.getCommandSpec());

@@ -16,6 +16,7 @@ import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.BadLineException;
 import io.gofka.tools.input.CsvInput;
 import io.gofka.tools.input.InputCheck;
+import io.gofka.tools.input.InputReader;
 import io.gofka.tools.input.JsonLines.MissingValue;
 import io.gofka.tools.input.JsonReader;
 import io.gofka.tools.input.JsonValues;
@@ -337,7 +338,7 @@ public final class ProduceCommand implements Callable<Integer> {
           "There is no file '%s'. To send a text: %s | %s"
               .formatted(
                   file,
-                  ShellCommand.of("echo '%s'", file),
+                  "printf '%s\\n' " + ShellCommand.quoted(file.toString()),
                   ShellCommand.of("gofka produce %s", topic)));
     }
     return Files.newInputStream(file);
@@ -403,6 +404,10 @@ public final class ProduceCommand implements Callable<Integer> {
         run.send(records.place(), RecordInput.bytes(record.get()), record.get());
       } catch (BadLineException bad) {
         run.fail(records.place(), bad.getCause() == null ? bad : bad.getCause());
+      } catch (OutOfMemoryError full) {
+        // What a line needs depends on its format. The report must still say what was sent.
+        run.fail(records.place(), InputReader.tooLargeForHeap());
+        return;
       }
     }
   }

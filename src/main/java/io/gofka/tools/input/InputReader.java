@@ -22,6 +22,13 @@ public interface InputReader {
   /** Where the piece that was read last is, such as {@code line 7}. */
   String place();
 
+  /** For a piece within the limit whose record has exhausted the heap. */
+  static BadLineException tooLargeForHeap() {
+    return new BadLineException(
+        "too large for a heap of %s MB, so the input was not read further; split it into several records, or give Java a larger heap with -Xmx in GOFKA_OPTS"
+            .formatted(HeapShare.HEAP_BYTES >> 20));
+  }
+
   static BadLineException tooLong(int maxBytes) {
     return new BadLineException(
         maxBytes < MAX_SENT_BYTES

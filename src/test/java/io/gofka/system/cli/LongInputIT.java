@@ -31,7 +31,15 @@ class LongInputIT {
   }
 
   private static ForkedProcess.Result gofka(int inputBytes, String words) {
-    String script = "head -c %s /dev/zero | tr '\\0' x | \"$@\"".formatted(inputBytes);
+    return gofka(letters(inputBytes), words);
+  }
+
+  private static String letters(int count) {
+    return "head -c %s /dev/zero | tr '\\0' x".formatted(count);
+  }
+
+  private static ForkedProcess.Result gofka(String input, String words) {
+    String script = "(" + input + ") | \"$@\"";
     String line = words + " --timeout " + Hang.LIMIT.toSeconds() + " -b " + NODE.address();
     List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
     command.addAll(GofkaProcess.shortLived("128m", List.of(), line.split(" ", -1)));
@@ -50,8 +58,18 @@ class LongInputIT {
   }
 
   @Test
-  void lineThatFitsIsSent() {
+  void lineWithinTheLimitThatExhaustsTheHeapIsNamedAfterWhatWasSent() {
+    String input = "echo 1; printf '\"'; " + letters(31_000_000) + "; echo '\"'";
 
+    var result = gofka(input, "produce big --jsonl");
+
+    assertEquals(1, result.exitCode(), result.all());
+    assertTrue(result.err().contains("2: too large for a heap"), result.all());
+    assertTrue(result.all().contains("1 record"), result.all());
+  }
+
+  @Test
+  void lineThatFitsIsSent() {
     for (String option : List.of("", " --whole")) {
       var result = gofka(14_000_000, "produce big" + option);
 

@@ -25,9 +25,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class QuestionTimeoutsTest {
 
   @Test
   void onlyACommandWhoseFirstRequestIsTheChangeHasAnUnknownOutcome() {
-    SortedMap<String, Refused> timedOut = new TreeMap<>();
+    NavigableMap<String, Refused> timedOut = new TreeMap<>();
     for (Call call : AllAreas.calls(areas())) {
       Throwable cause =
           Future.succeededFuture().compose(start -> call.answer().apply(request(call))).cause();

@@ -29,7 +29,7 @@ public final class Admission {
   /** Such an answer is hardly larger than its refusal. */
   private static final int SMALL_ANSWER_BYTES = 4 << 10;
 
-  private static final int BYTES_OF_WRITE = 256;
+  private static final long BYTES_OF_WRITE = 256;
 
   private final HttpBudget budget;
   private final long deadlineMs;

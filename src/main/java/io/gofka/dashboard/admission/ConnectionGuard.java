@@ -37,8 +37,8 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   /** Vert.x answers pings and malformed messages by itself, whether or not the peer reads. */
   private static final int BYTES_OF_OWN_ANSWER = 512;
 
-  private static final int BYTES_OF_REQUEST = 1 << 10;
-  private static final int BYTES_OF_HEADER = 128;
+  private static final long BYTES_OF_REQUEST = 1 << 10;
+  private static final long BYTES_OF_HEADER = 128;
   private static final int MAX_HEADERS = 200;
 
   /**
@@ -278,7 +278,7 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     claim.release();
     Predicate<Refused> last = reader;
     take(why -> false);
-    last.test(Admission.incomplete());
+    var unused = last.test(Admission.incomplete());
     context.fireChannelInactive();
   }
 

@@ -18,6 +18,7 @@ import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.dashboard.DashboardCommand;
 import io.gofka.cli.demo.DemoCommand;
+import io.gofka.cli.dev.DevCommand;
 import io.gofka.cli.doctor.DoctorCommand;
 import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.kubernetes.KubernetesCommand;
@@ -81,6 +82,7 @@ enum CommandList {
   SCRUB(ScrubCommand.class, ScrubCommand.SUMMARY),
   CERTS(CertsCommand.class, CertsCommand.SUMMARY),
   KUBERNETES(KubernetesCommand.class, KubernetesCommand.SUMMARY),
+  DEV(DevCommand.class, DevCommand.SUMMARY),
   DEMO(DemoCommand.class, DemoCommand.SUMMARY),
   CHAOS(ChaosCommand.class, ChaosCommand.SUMMARY),
   VERSION(GofkaCommand.VersionCommand.class, GofkaCommand.VersionCommand.SUMMARY),

@@ -50,9 +50,10 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     if (command) {
       console.addFilter(new ConsumerRefusalFilter());
     }
-    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(command ? Level.ERROR : Level.WARN);
+    Level ofCommand = LogStream.showsWarnings() ? Level.WARN : Level.ERROR;
+    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(command ? ofCommand : Level.WARN);
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
-    context.getLogger("io.gofka").setLevel(command ? Level.ERROR : Level.INFO);
+    context.getLogger("io.gofka").setLevel(command ? ofCommand : Level.INFO);
     context.getLogger(REACHABILITY).setLevel(Level.INFO);
     // Gofka's own classes report a broken connection where it matters.
     context.getLogger(VertxWarnings.CONNECTION_LOGGER).setLevel(Level.OFF);

@@ -12,14 +12,14 @@
  *
  * <p>{@code topic}, {@code group}, {@code transaction}, {@code streams}, {@code mirror}, {@code
  * backup}, {@code tiered}, {@code config}, {@code perf}, {@code chaos}, {@code certs}, {@code
- * profile}, {@code demo}, {@code dashboard}, {@code doctor}, {@code scrub} and {@code completion}
- * have the commands of these names; {@code record} produces, and {@code consume} consumes; {@code
- * cluster} has the commands about nodes and replicas; {@code access} those about users, ACLs and
- * quotas. {@code schema} is about schemas and their registry. {@code metadata} exports and recovers
- * the metadata. {@code clusterfile} has export, diff and apply. {@code login} reads addresses, TLS,
- * logins and profiles, and {@code text} writes amounts and times. {@code launch} makes the
- * class-data archive for the scripts {@code gofka} and {@code gofka.cmd}. {@code kubernetes} has
- * the steps of the Helm chart.
+ * profile}, {@code dev}, {@code demo}, {@code dashboard}, {@code doctor}, {@code scrub} and {@code
+ * completion} have the commands of these names; {@code record} produces, and {@code consume}
+ * consumes; {@code cluster} has the commands about nodes and replicas; {@code access} those about
+ * users, ACLs and quotas. {@code schema} is about schemas and their registry. {@code metadata}
+ * exports and recovers the metadata. {@code clusterfile} has export, diff and apply. {@code login}
+ * reads addresses, TLS, logins and profiles, and {@code text} writes amounts and times. {@code
+ * launch} makes the class-data archive for the scripts {@code gofka} and {@code gofka.cmd}. {@code
+ * kubernetes} has the steps of the Helm chart.
  *
  * <p>{@code aside} has {@code gofka set-aside}, and {@code copy} has {@code gofka topics copy}.
  * {@code oauth} gets, keeps and renews the tokens of {@code gofka login}.

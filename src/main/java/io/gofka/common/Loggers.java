@@ -40,7 +40,8 @@ public final class Loggers {
           new Prefix("chaos.story.", "dashboard.area.chaos.story."),
           new Prefix("chaos.traffic.", "dashboard.area.traffic."),
           new Prefix("chaos.", ""),
-          new Prefix("node.metrics.", "metrics."));
+          new Prefix("node.metrics.", "metrics."),
+          new Prefix("local.TestClusterFile", "testing.TestClusterFile"));
 
   /** The system property that lets every library log below INFO. */
   public static final String WITH_CREDENTIALS = "gofka.log.credentials";

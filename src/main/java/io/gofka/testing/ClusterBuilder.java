@@ -1,142 +1,70 @@
 package io.gofka.testing;
 
+import io.gofka.local.LocalClusterBuilder;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 
-/** Collects what a user orders, and refuses what can't be. */
+/** Passes each call to a {@link LocalClusterBuilder}, whose name the jar for tests changes. */
 final class ClusterBuilder implements GofkaCluster.Builder {
-  /** Each node has threads and buffers of its own. */
-  private static final int MOST_NODES = 9;
-
-  private static final int LAST_PORT = 65_535;
-
-  /** These are the cluster's own. */
-  private static final Set<String> OWN =
-      Set.of(
-          "advertised.listeners",
-          "broker.id",
-          "controller.quorum.bootstrap.servers",
-          "controller.quorum.voters",
-          "listeners",
-          "log.dir",
-          "log.dirs",
-          "metadata.log.dir",
-          "node.id",
-          "process.roles");
-
-  private int nodes = 1;
-  private final Map<String, Integer> topics = new LinkedHashMap<>();
-  private final Map<String, String> settings = new LinkedHashMap<>();
-  private Optional<Path> folder = Optional.empty();
-  private OptionalInt port = OptionalInt.empty();
-  private boolean tls;
-  private Optional<Path> clusterFile = Optional.empty();
-  private final Map<String, String> users = new LinkedHashMap<>();
+  private final LocalClusterBuilder local = new LocalClusterBuilder();
 
   @Override
   public GofkaCluster.Builder nodes(int count) {
-    if (count < 1 || count > MOST_NODES) {
-      throw new IllegalArgumentException("a cluster has 1 to " + MOST_NODES + " nodes: " + count);
-    }
-    nodes = count;
+    local.nodes(count);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder topics(String... names) {
     for (String name : names) {
-      topic(name, 1);
+      local.topic(name, 1);
     }
     return this;
   }
 
   @Override
   public GofkaCluster.Builder topic(String name, int partitions) {
-    Objects.requireNonNull(name, "name");
-    if (partitions < 1) {
-      throw new IllegalArgumentException(name + " needs at least one partition: " + partitions);
-    }
-    if (topics.putIfAbsent(name, partitions) != null) {
-      throw new IllegalArgumentException(name + " is there twice");
-    }
+    local.topic(name, partitions);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder setting(String name, String value) {
-    Objects.requireNonNull(value, name);
-    if (OWN.contains(name)) {
-      throw new IllegalArgumentException(name + " is chosen by the cluster, and can't be set");
-    }
-    settings.put(name, value);
+    local.setting(name, value);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder folder(Path place) {
-    folder = Optional.of(place.toAbsolutePath());
+    local.folder(place);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder port(int first) {
-    port = OptionalInt.of(first);
+    local.port(first);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder tls() {
-    tls = true;
+    local.tls();
     return this;
   }
 
   @Override
   public GofkaCluster.Builder user(String name, String password) {
-    if (name.isEmpty() || password.isEmpty() || name.equals(ClusterSecurity.OWN_USER)) {
-      throw new IllegalArgumentException(
-          "a user needs a password, and another name than "
-              + ClusterSecurity.OWN_USER
-              + ": "
-              + name);
-    }
-    if (users.putIfAbsent(name, password) != null) {
-      throw new IllegalArgumentException(name + " is there twice");
-    }
+    local.user(name, password);
     return this;
   }
 
   @Override
   public GofkaCluster.Builder clusterFile(Path file) {
-    if (clusterFile.isPresent()) {
-      throw new IllegalArgumentException(
-          "the cluster has a cluster file already: " + clusterFile.get());
-    }
-    clusterFile = Optional.of(file);
+    local.clusterFile(file);
     return this;
   }
 
   @Override
   public GofkaCluster start() {
-    int highest = LAST_PORT - nodes + 1;
-    if (port.orElse(1) < 1 || port.orElse(1) > highest) {
-      throw new IllegalArgumentException(
-          "the port must be from 1 to " + highest + ": " + port.getAsInt());
-    }
-    return LocalCluster.start(
-        new ClusterPlan(
-            nodes,
-            Map.copyOf(topics),
-            Map.copyOf(settings),
-            folder,
-            port,
-            tls,
-            Collections.unmodifiableMap(new LinkedHashMap<>(users))),
-        clusterFile);
+    return new TestCluster(local.start());
   }
 }

@@ -9,15 +9,11 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.GroupLag;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.NewTopic;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
-import io.gofka.client.facade.ClientBuilder;
-import io.gofka.tools.admin.Tools;
+import io.gofka.local.OwnClient;
+import io.gofka.local.Waiting;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,46 +23,26 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The cluster's own client, for what a test wants to know or do. */
-final class ClusterClient implements AutoCloseable {
+/** What a test wants to know or do, by the cluster's own client. */
+final class ClusterClient {
   private static final Comparator<StoredRecord> IN_ORDER =
       Comparator.comparingInt(StoredRecord::partition).thenComparingLong(StoredRecord::offset);
 
-  /** For records that nobody waits for any longer, and whose nodes may be killed. */
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
-
-  /** Its threads end with the program, also when nobody closes the cluster. */
-  private final Vertx vertx =
-      Vertx.vertx(
-          new VertxOptions()
-              .setEventLoopPoolSize(1)
-              .setUseDaemonThread(true)
-              .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS)
-              .setMaxEventLoopExecuteTime(Waiting.LIMIT.toMillis())
-              .setFileSystemOptions(
-                  new FileSystemOptions()
-                      .setFileCachingEnabled(false)
-                      .setClassPathResolvingEnabled(false)));
-
+  private final OwnClient own;
   private final Gofka kafka;
   private final Supplier<List<Integer>> running;
 
   /**
    * @param running the nodes that are not killed
    */
-  ClusterClient(ClientBuilder client, Supplier<List<Integer>> running) {
+  ClusterClient(OwnClient own, Supplier<List<Integer>> running) {
+    this.own = own;
+    this.kafka = own.kafka();
     this.running = running;
-    this.kafka = client.closeWithin(CLOSE_LIMIT).vertx(vertx).connect();
-  }
-
-  Tools tools() {
-    return Tools.of(kafka);
   }
 
   /** The names of all topics. */
@@ -75,7 +51,8 @@ final class ClusterClient implements AutoCloseable {
   }
 
   private Set<String> topics(Duration limit) {
-    return await(
+    return own
+        .await(
             kafka.admin().topics().subscribeAsCompletionStage(),
             limit,
             () -> "The topics aren't known")
@@ -89,21 +66,13 @@ final class ClusterClient implements AutoCloseable {
       throw new IllegalStateException(
           "The topic " + name + " is there already. Does each test use names of its own?");
     }
-    create(name, partitions, settings);
-  }
-
-  void create(String name, int partitions, Map<String, String> settings) {
-    NewTopic topic = NewTopic.of(name, partitions);
-    for (Map.Entry<String, String> setting : settings.entrySet()) {
-      topic = topic.setting(setting.getKey(), setting.getValue());
-    }
-    await(kafka.admin().ensureTopic(topic), () -> "The topic " + name + " can't be used yet");
+    own.create(name, partitions, settings);
   }
 
   void send(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
     List<Header> all = new ArrayList<>();
     headers.forEach((name, bytes) -> all.add(new Header(name, bytes)));
-    await(
+    own.await(
         kafka.send(ofBytes(topic).record(key, value).headers(all)),
         () -> "The record wasn't stored in " + topic);
   }
@@ -114,7 +83,7 @@ final class ClusterClient implements AutoCloseable {
 
   private List<StoredRecord> records(String topic, Duration limit) {
     List<KafkaRecord<byte[], byte[]>> read =
-        await(
+        own.await(
             kafka
                 .read(ofBytes(topic), earliest(), latest())
                 .collect()
@@ -131,7 +100,7 @@ final class ClusterClient implements AutoCloseable {
         limit,
         () -> "The topic " + topic + " isn't there, and should have " + count + " records");
     var awaited = new AwaitedRecords(topic, count);
-    await(
+    own.await(
         awaited.read(kafka.read(ofBytes(topic), earliest()).map(ClusterClient::stored)),
         limit,
         awaited::missing);
@@ -174,7 +143,7 @@ final class ClusterClient implements AutoCloseable {
             .map(GroupLag::partitions)
             .onFailure(GofkaException.Refused.class)
             .recoverWithItem(List.of());
-    return await(lag, () -> "The offsets of " + group + " aren't known").stream()
+    return own.await(lag, () -> "The offsets of " + group + " aren't known").stream()
         .filter(each -> each.partition().topic().equals(topic))
         .collect(
             Collectors.toMap(
@@ -199,7 +168,7 @@ final class ClusterClient implements AutoCloseable {
 
   private TopicDescription.Partition partition(String topic, int partition) {
     List<TopicDescription.Partition> all =
-        await(kafka.admin().topic(topic), () -> topic + " isn't known").partitions();
+        own.await(kafka.admin().topic(topic), () -> topic + " isn't known").partitions();
     if (partition < 0 || partition >= all.size()) {
       throw new IllegalArgumentException(
           topic
@@ -225,7 +194,8 @@ final class ClusterClient implements AutoCloseable {
 
   private List<String> lacking(List<Integer> running) {
     List<String> lacking = new ArrayList<>();
-    for (TopicDescription topic : await(kafka.admin().topics(), () -> "The topics aren't known")) {
+    for (TopicDescription topic :
+        own.await(kafka.admin().topics(), () -> "The topics aren't known")) {
       for (TopicDescription.Partition partition : topic.partitions()) {
         String name = topic.name() + "-" + partition.number();
         if (!running.containsAll(partition.replicas())) {
@@ -262,26 +232,5 @@ final class ClusterClient implements AutoCloseable {
         read.key(),
         read.value(),
         headers);
-  }
-
-  private <T> T await(Uni<T> answer, Supplier<String> missing) {
-    return await(answer.subscribeAsCompletionStage(), Waiting.LIMIT, missing);
-  }
-
-  private <T> T await(CompletableFuture<T> answer, Duration limit, Supplier<String> missing) {
-    try {
-      return Waiting.await(answer, limit, missing);
-    } catch (IllegalStateException | AssertionError failure) {
-      if (running.get().isEmpty() && !Thread.currentThread().isInterrupted()) {
-        throw new AssertionError(missing.get() + ": all nodes are killed", failure);
-      }
-      throw failure;
-    }
-  }
-
-  @Override
-  public void close() {
-    kafka.close();
-    Waiting.finish(vertx.close().toCompletionStage().toCompletableFuture());
   }
 }

@@ -115,7 +115,7 @@ class GofkaCommandTest {
           servr             | There is no command 'gofka servr'; did you mean 'gofka server'?
           Serv              | There is no command 'gofka Serv'; did you mean 'gofka server'?
           balance           | There is no command 'gofka balance'; did you mean 'gofka cluster balance'?
-          foo               | There is no command 'gofka foo'; available are server, produce, consume, topics, records, schemas, groups, transactions, streams, mirror, backup, tiered, configs, users, user-groups, acls, quotas, export, diff, apply, perf, profiles, login, logout, completion, cluster, brokers, dashboard, doctor, metadata, set-aside, scrub, certs, kubernetes, demo, chaos, version, help
+          foo               | There is no command 'gofka foo'; available are server, produce, consume, topics, records, schemas, groups, transactions, streams, mirror, backup, tiered, configs, users, user-groups, acls, quotas, export, diff, apply, perf, profiles, login, logout, completion, cluster, brokers, dashboard, doctor, metadata, set-aside, scrub, certs, kubernetes, dev, demo, chaos, version, help
           produce           | Missing required parameter: 'TOPIC'
           reset             | There is no command 'gofka reset'; did you mean 'gofka groups reset'?
           records delete t --before=soon | --before takes earliest, latest, an offset such as 4711, an age such as 1h, or a time such as 2026-01-01T09:14 or @1767258840000 (milliseconds since 1970); not 'soon'

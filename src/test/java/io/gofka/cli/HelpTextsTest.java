@@ -21,7 +21,16 @@ public class HelpTextsTest {
   /** These ask no cluster. */
   private static final Set<String> LOCAL =
       Set.of(
-          "gofka", "server", "version", "help", "completion", "certs", "demo", "chaos", "metadata");
+          "gofka",
+          "server",
+          "version",
+          "help",
+          "completion",
+          "certs",
+          "dev",
+          "demo",
+          "chaos",
+          "metadata");
 
   public static List<CommandLine> commands() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());

@@ -25,6 +25,7 @@ public final class PackageOrder {
           "dashboard",
           "chaos",
           "node",
+          "local",
           "cli",
           "testing");
 

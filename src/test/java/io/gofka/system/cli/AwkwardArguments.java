@@ -19,10 +19,16 @@ final class AwkwardArguments {
   /** These would run until they are stopped, so they get a mistake. */
   private static final Map<String, String> ENDLESS =
       Map.of(
-          "gofka", "--unknown=",
-          "gofka server", "--config=",
-          "gofka demo", "--brokers=",
-          "gofka dashboard", "--http-port=");
+          "gofka",
+          "--unknown=",
+          "gofka server",
+          "--config=",
+          "gofka dev",
+          "--topic=",
+          "gofka demo",
+          "--brokers=",
+          "gofka dashboard",
+          "--http-port=");
 
   private final AwkwardCluster cluster;
   private final String name;

@@ -40,6 +40,9 @@ final class CodecLibrary {
       if (FileDescriptors.areUsedUp()) {
         return true;
       }
+      if (CodecFiles.areAvoided()) {
+        Snappy.FAILURE.ifPresentOrElse(reportedAtUse -> {}, CodecFiles::deleteOfSnappy);
+      }
       mayLoadSnappy = true;
     } else if (codec == Codec.ZSTD && !mayLoadZstd) {
       if (FileDescriptors.areUsedUp()) {

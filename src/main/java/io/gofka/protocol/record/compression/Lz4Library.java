@@ -13,9 +13,10 @@ import net.jpountz.xxhash.XXHashFactory;
  */
 final class Lz4Library {
   private static final boolean IS_RELOCATED = LZ4Factory.class.getName().contains(".shaded.");
+  private static final boolean IS_PLAIN_JAVA = IS_RELOCATED || CodecFiles.areAvoided();
 
   static final LZ4Factory CODECS =
-      IS_RELOCATED ? LZ4Factory.safeInstance() : LZ4Factory.fastestInstance();
+      IS_PLAIN_JAVA ? LZ4Factory.safeInstance() : LZ4Factory.fastestInstance();
 
   private Lz4Library() {}
 
@@ -40,11 +41,11 @@ final class Lz4Library {
   }
 
   static XXHashFactory hashes() {
-    return IS_RELOCATED ? XXHashFactory.safeInstance() : XXHashFactory.fastestInstance();
+    return IS_PLAIN_JAVA ? XXHashFactory.safeInstance() : XXHashFactory.fastestInstance();
   }
 
   static XXHashFactory hashesInJava() {
-    return IS_RELOCATED ? XXHashFactory.safeInstance() : XXHashFactory.fastestJavaInstance();
+    return IS_PLAIN_JAVA ? XXHashFactory.safeInstance() : XXHashFactory.fastestJavaInstance();
   }
 
   /** Looked up with the first block that is on the heap. */

@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
@@ -28,7 +28,7 @@ final class TestClusterFile {
   }
 
   /** Returns when all nodes know of the changes. */
-  void apply(ClusterClient client, Optional<Registry> registry) {
+  void apply(OwnClient client, Optional<Registry> registry) {
     Applier applier = new Applier(client.tools(), () -> registry, file);
     var references = new References(System.getenv(), new ArrayList<>(), new ArrayList<>());
     try {

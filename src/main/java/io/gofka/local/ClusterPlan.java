@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param settings of all brokers, by their Kafka names
  * @param folder for the data; empty when it isn't kept
  * @param port of the first node; empty for free ones
+ * @param httpPort of the dashboard, 0 for a free port; empty for no HTTP servers
  * @param users passwords by name, in the order in which they were given
  */
 record ClusterPlan(
@@ -21,6 +22,7 @@ record ClusterPlan(
     Map<String, String> settings,
     Optional<Path> folder,
     OptionalInt port,
+    OptionalInt httpPort,
     boolean tls,
     Map<String, String> users) {
   /** As usual in production; more only cost time. */

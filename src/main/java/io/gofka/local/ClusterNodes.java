@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.MovableClock;
@@ -6,15 +6,19 @@ import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +40,9 @@ final class ClusterNodes {
   private final MovableClock clock = new MovableClock();
   private final ClusterSecurity security;
   private final List<HeldPort> ports = new ArrayList<>();
-  private final List<String> addresses = new ArrayList<>();
+  private final SortedMap<Integer, String> addresses = new TreeMap<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private Optional<URI> dashboard = Optional.empty();
   private final List<String> ownAddresses = new ArrayList<>();
   private final SortedMap<Integer, String> registries = new TreeMap<>();
   private Optional<ClusterNode> controller = Optional.empty();
@@ -69,15 +75,22 @@ final class ClusterNodes {
   private void prepare() throws IOException {
     plan.folder().ifPresent(this::requireAllNodesOf);
     Path data = plan.folder().orElse(NOWHERE);
-    List<Integer> clientPorts = new ArrayList<>(); // First, so that no free port is a wanted one.
+    // Wanted ports come first, so that no free port is a wanted port.
+    int wantedHttpPort = plan.httpPort().orElse(0) > 0 ? port(plan.httpPort().getAsInt()) : 0;
+    List<Integer> clientPorts = new ArrayList<>();
     for (int next = 0; next < plan.nodes(); next++) {
       clientPorts.add(port(plan.port().isPresent() ? plan.port().getAsInt() + next : 0));
+    }
+    if (clientPorts.contains(wantedHttpPort)) {
+      throw new IllegalArgumentException(
+          "the dashboard and a node can't share the port " + wantedHttpPort);
     }
     int controllerPort = plan.hasController() ? port() : 0;
     if (plan.hasController()) {
       Map<String, String> settings =
           plan.ofController(port(), controllerPort, data.resolve("controller"));
       security.superUsers().ifPresent(names -> settings.put("kafka.super.users", names));
+      addHttp(settings, wantedHttpPort);
       controller = Optional.of(node(settings));
     }
     for (int id = 1; id <= plan.nodes(); id++) {
@@ -91,9 +104,26 @@ final class ClusterNodes {
       if (security.isUsed()) {
         settings.putAll(plan.ofSecuredBroker(security, clientPort, ownPort));
       }
+      addHttp(settings, plan.hasController() ? 0 : wantedHttpPort);
       brokers.put(id, node(settings));
       ownAddresses.add("127.0.0.1:" + ownPort);
-      addresses.add("127.0.0.1:" + clientPort);
+      addresses.put(id, "127.0.0.1:" + clientPort);
+    }
+  }
+
+  /**
+   * The first node has the cluster's dashboard. Of several nodes, that is the controller, which
+   * can't be killed. Brokers need a server too, because commands ask a broker for its registry.
+   *
+   * @param wanted 0 for a free port
+   */
+  private void addHttp(Map<String, String> settings, int wanted) throws IOException {
+    if (plan.httpPort().isPresent()) {
+      int port = wanted > 0 ? wanted : port();
+      settings.put("http.port", Integer.toString(port));
+      if (dashboard.isEmpty()) {
+        dashboard = Optional.of(URI.create("http://127.0.0.1:" + port + "/"));
+      }
     }
   }
 
@@ -124,6 +154,7 @@ final class ClusterNodes {
 
   private ClusterNode node(Map<String, String> settings) {
     NodeConfig config = NodeConfigReader.read(settings);
+    notes.addAll(config.notes());
     Machine machine =
         plan.folder().isPresent()
             ? Machine.inFolders(clock, PROCESSORS)
@@ -133,7 +164,19 @@ final class ClusterNodes {
   }
 
   String bootstrap() {
-    return String.join(",", addresses);
+    return String.join(",", addresses.values());
+  }
+
+  SortedMap<Integer, String> addresses() {
+    return Collections.unmodifiableSortedMap(addresses);
+  }
+
+  Optional<URI> dashboard() {
+    return dashboard;
+  }
+
+  Set<String> notes() {
+    return Collections.unmodifiableSet(notes);
   }
 
   Map<String, String> clientSettings(Optional<String> user) {

@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +15,7 @@ import java.nio.channels.SocketChannel;
  * port away from those who take any free one, and still lets a server open it that allows this by
  * {@code SO_REUSEADDR}, as servers do. Where servers can't, the port is only known to be free now.
  */
-final class HeldPort implements AutoCloseable {
+public final class HeldPort implements AutoCloseable {
   private final int number;
   private final SocketChannel holder;
 
@@ -49,6 +49,15 @@ final class HeldPort implements AutoCloseable {
               + failure.getMessage()
               + "). End the program that has it, or choose another port",
           failure);
+    }
+  }
+
+  /** Whether a server could open this port now. */
+  public static boolean isFree(int port) {
+    try {
+      return canBeOpened(port);
+    } catch (IOException refused) {
+      return false;
     }
   }
 

@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.node.GofkaNode;
@@ -79,6 +79,15 @@ final class ClusterNode {
 
   boolean isRunning() {
     return running;
+  }
+
+  /** Whether its last start has succeeded, and it has neither ended nor failed since. */
+  boolean isServing() {
+    if (!running || !begun.isDone() || begun.isCompletedExceptionally()) {
+      return false;
+    }
+    Future<GofkaNode> start = begun.join();
+    return start.succeeded() && !start.result().broken().isComplete();
   }
 
   /** As {@code kill -9}, whatever it does; completes when nothing of it is left but its files. */

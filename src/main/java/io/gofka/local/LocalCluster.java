@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.node.StartException;
@@ -7,39 +7,38 @@ import io.gofka.node.config.Mistake;
 import io.gofka.node.config.SettingCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** A {@link GofkaCluster}: passes each call to its nodes or to its client. */
-final class LocalCluster implements GofkaCluster {
+/**
+ * A running cluster whose nodes are in this process. Each method returns when its effect can be
+ * seen, and may be called from any thread. What doesn't happen in time fails with an {@link
+ * AssertionError}.
+ */
+public final class LocalCluster implements AutoCloseable {
 
   private static final String NEEDS_KAFKA_NAME =
       " is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md";
 
-  private static final String NO_HEADERS = "headers must not be null; Map.of() stands for none";
-
   private final ClusterNodes nodes;
-  private final ClusterClient client;
-  private final AtomicInteger nextTopic = new AtomicInteger(1);
+  private final OwnClient client;
   private volatile boolean closed;
 
-  private LocalCluster(ClusterNodes nodes, ClusterClient client) {
+  private LocalCluster(ClusterNodes nodes, OwnClient client) {
     this.nodes = nodes;
     this.client = client;
   }
 
-  static GofkaCluster start(ClusterPlan plan, Optional<Path> clusterFile) {
+  static LocalCluster start(ClusterPlan plan, Optional<Path> clusterFile) {
     LoggerFactory.getILoggerFactory(); // It warns when several threads need it first.
     Optional<TestClusterFile> file =
         clusterFile.isEmpty()
@@ -75,17 +74,17 @@ final class LocalCluster implements GofkaCluster {
   /** A cluster that is closed again unless it can be used. */
   private static final class Unfinished implements AutoCloseable {
     private final ClusterNodes nodes;
-    private Optional<ClusterClient> client = Optional.empty();
+    private Optional<OwnClient> client = Optional.empty();
     private boolean finished;
 
     Unfinished(ClusterNodes nodes) {
       this.nodes = nodes;
     }
 
-    GofkaCluster finish(Map<String, Integer> topics, Optional<TestClusterFile> file) {
+    LocalCluster finish(Map<String, Integer> topics, Optional<TestClusterFile> file) {
       CompletableFuture<Void> started = nodes.start();
-      ClusterClient own =
-          new ClusterClient(nodes.ownClient(), nodes::running); // Loads its classes meanwhile.
+      OwnClient own =
+          new OwnClient(nodes.ownClient(), nodes::running); // Loads its classes meanwhile.
       client = Optional.of(own);
       Waiting.await(started, Waiting.START_LIMIT, () -> "The cluster doesn't start");
       if (file.isPresent()) {
@@ -99,28 +98,43 @@ final class LocalCluster implements GofkaCluster {
     @Override
     public void close() throws IOException {
       if (!finished) {
-        client.ifPresent(ClusterClient::close);
+        client.ifPresent(OwnClient::close);
         nodes.close();
       }
     }
   }
 
-  @Override
   public String bootstrap() {
     return nodes.bootstrap();
   }
 
-  @Override
-  public Map<String, String> clientSettings() {
-    return nodes.clientSettings(Optional.empty());
+  /** The address for clients of each node, by its number. */
+  public SortedMap<Integer, String> addresses() {
+    return nodes.addresses();
   }
 
-  @Override
-  public Map<String, String> clientSettings(String user) {
-    return nodes.clientSettings(Optional.of(user));
+  /** Empty without {@link LocalClusterBuilder#httpPort}. */
+  public Optional<URI> dashboard() {
+    return nodes.dashboard();
   }
 
-  @Override
+  /** Sentences about settings that have no effect. */
+  public Set<String> notes() {
+    return nodes.notes();
+  }
+
+  /** The numbers of the nodes that are neither killed nor stopped. */
+  public List<Integer> running() {
+    return nodes().running();
+  }
+
+  /**
+   * @param user empty for the first user, if there are users
+   */
+  public Map<String, String> clientSettings(Optional<String> user) {
+    return nodes.clientSettings(user);
+  }
+
   public synchronized String registryUrl() {
     try {
       return nodes().openRegistries();
@@ -129,82 +143,29 @@ final class LocalCluster implements GofkaCluster {
     }
   }
 
-  @Override
-  public String createTopic(int partitions) {
-    Set<String> taken = client().topics(); // Of an earlier run, if the folder is kept.
-    String name;
-    do {
-      name = "topic-" + nextTopic.getAndIncrement();
-    } while (taken.contains(name));
-    client().create(name, partitions, Map.of());
-    return name;
-  }
-
-  @Override
-  public void createTopic(String name, int partitions, Map<String, String> settings) {
-    client().createTopic(name, partitions, settings);
-  }
-
-  @Override
-  public void send(String topic, String key, String value) {
-    send(topic, key, value, Map.of());
-  }
-
-  @Override
-  public void send(String topic, String key, String value, Map<String, String> headers) {
-    Map<String, byte[]> encoded = new LinkedHashMap<>();
-    Objects.requireNonNull(headers, NO_HEADERS)
-        .forEach((name, text) -> encoded.put(name, bytes(text)));
-    sendBytes(topic, bytes(key), bytes(value), encoded);
-  }
-
-  private static byte[] bytes(String text) {
-    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  @Override
-  public void sendBytes(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
-    client().send(topic, key, value, Objects.requireNonNull(headers, NO_HEADERS));
-  }
-
-  @Override
-  public List<StoredRecord> records(String topic) {
-    return client().records(topic);
-  }
-
-  @Override
-  public List<StoredRecord> awaitRecords(String topic, int count) {
-    return awaitRecords(topic, count, Waiting.LIMIT);
-  }
-
-  @Override
-  public List<StoredRecord> awaitRecords(String topic, int count, Duration limit) {
-    return client().awaitRecords(topic, count, limit);
-  }
-
-  @Override
-  public void awaitConsumed(String group, String topic) {
-    client().awaitConsumed(group, topic);
-  }
-
-  @Override
-  public int leader(String topic, int partition) {
-    return client().leader(topic, partition);
-  }
-
-  @Override
   public synchronized void kill(int node) {
     Waiting.finish(nodes().broker(node).kill());
   }
 
-  @Override
+  /** Stops a node as SIGTERM does: it hands its partitions over first. */
+  public synchronized void stop(int node) {
+    Waiting.finish(nodes().broker(node).stop());
+  }
+
+  /** Does nothing if the node is running. */
+  public synchronized void start(int node) {
+    if (!nodes().broker(node).isServing()) {
+      restart(node);
+    }
+  }
+
+  /** Kills the node first if it is running. */
   public synchronized void restart(int node) {
     ClusterNode broker = nodes().broker(node);
     Waiting.finish(broker.kill());
     Waiting.await(broker.start(), Waiting.LIMIT, () -> "Node " + node + " doesn't start again");
   }
 
-  @Override
   public synchronized void loseDisk(int node) {
     try {
       nodes().loseDisk(node);
@@ -213,7 +174,6 @@ final class LocalCluster implements GofkaCluster {
     }
   }
 
-  @Override
   public synchronized void damageRecord(int node, String topic, int partition, long offset) {
     ClusterNode broker = nodes().broker(node);
     if (!broker.isRunning()) {
@@ -229,15 +189,6 @@ final class LocalCluster implements GofkaCluster {
     }
   }
 
-  @Override
-  public void awaitReplicated() {
-    if (nodes().running().isEmpty()) {
-      throw new IllegalStateException("All nodes are killed. Restart them first");
-    }
-    client().awaitReplicated();
-  }
-
-  @Override
   public void advance(Duration duration) {
     Waiting.await(
         nodes().advance(duration), Waiting.LIMIT, () -> "The nodes don't see the new time");
@@ -249,7 +200,7 @@ final class LocalCluster implements GofkaCluster {
     return "Gofka cluster at " + bootstrap() + (closed ? " (closed)" : "");
   }
 
-  private ClusterClient client() {
+  public OwnClient client() {
     requireOpen();
     return client;
   }

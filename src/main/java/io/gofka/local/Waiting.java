@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Clock;
@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Turns answers that come later into calls that block, with a limit. */
-final class Waiting {
+public final class Waiting {
   /** Far more than anything takes; for a machine that is overloaded. */
-  static final Duration LIMIT = Duration.ofSeconds(30);
+  public static final Duration LIMIT = Duration.ofSeconds(30);
 
   /** The first start of a JVM loads thousands of classes. */
   static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -28,7 +28,7 @@ final class Waiting {
    *
    * @param missing what hasn't happened when the limit is reached, as a whole sentence
    */
-  static <T> T await(CompletableFuture<T> answer, Duration limit, Supplier<String> missing) {
+  public static <T> T await(CompletableFuture<T> answer, Duration limit, Supplier<String> missing) {
     try {
       return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
@@ -48,7 +48,7 @@ final class Waiting {
    *
    * @param missing what hasn't happened when the limit is reached, as a whole sentence
    */
-  static void until(BooleanSupplier condition, Duration limit, Supplier<String> missing) {
+  public static void until(BooleanSupplier condition, Duration limit, Supplier<String> missing) {
     long deadlineMs = Clock.SYSTEM.nowMs() + limit.toMillis();
     while (!condition.getAsBoolean()) {
       if (Clock.SYSTEM.nowMs() > deadlineMs) {

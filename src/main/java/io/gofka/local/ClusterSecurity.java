@@ -1,4 +1,4 @@
-package io.gofka.testing;
+package io.gofka.local;
 
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;

@@ -1,7 +1,7 @@
 @echo off
 rem gofka [COMMAND...]: starts a node, or runs a command of the command line. The script gofka does the same elsewhere.
 rem
-rem   JAVA_HOME                    the Java to use; default: the one on the PATH
+rem   JAVA_HOME                    the Java to use, unless the installation has a folder runtime; default: the PATH's
 rem   GOFKA_OPTS                   further options for the JVM
 rem   KAFKA_HEAP_OPTS, KAFKA_OPTS  further options for the JVM of a node only
 rem
@@ -9,11 +9,19 @@ rem Paths may contain parentheses and exclamation marks, so there are no blocks 
 setlocal EnableExtensions DisableDelayedExpansion
 
 for %%f in ("%~dp0..\gofka.jar") do set "_jar=%%~ff"
+if exist "%~dp0..\lib\gofka.jar" for %%f in ("%~dp0..\lib\gofka.jar") do set "_jar=%%~ff"
 set "_problem=%_jar% is missing. Leave this script in the folder bin of the archive, and add that to the PATH."
-if exist "%~dp0pom.xml" set "_jar=%~dp0target\gofka.jar"
-if exist "%~dp0pom.xml" set "_problem=Gofka isn't built yet. In %~dp0, run: .\mvnw -B -Dmaven.test.skip package"
+set "_checkout="
+if exist "%~dp0pom.xml" for %%f in ("%~dp0.") do set "_checkout=%%~ff"
+if defined _checkout set "_jar=%~dp0target\gofka.jar"
+if defined _checkout goto java
 if not exist "%_jar%" goto fail
+if not exist "%~dp0..\runtime" goto java
+for %%f in ("%~dp0..\runtime\bin\java.exe") do set "_java=%%~ff"
+set "_problem=%_java% is missing. Install Gofka again, for this platform."
+goto found
 
+:java
 set "_java="
 set "_problem=There is no Java on the PATH. Install Java 17 or later, or set JAVA_HOME."
 for %%f in (java.exe) do set "_java=%%~$PATH:f"
@@ -43,12 +51,24 @@ set "_version=%_version:"=%"
 for /f "delims=.-+" %%a in ("%_version%") do set "_major=%%a"
 set "_problem=Gofka needs Java 17 or later, but %_java% is %_version%. Set JAVA_HOME to a newer one."
 if %_major% LSS 17 goto fail
-if exist "%_release%" goto options
+if exist "%_release%" goto build
 rem That program may choose another Java at any call.
 set "_major=17"
-if not defined LOCALAPPDATA goto options
+if not defined LOCALAPPDATA goto build
 if not exist "%_folder%" mkdir "%_folder%" 2>nul
 if not exist "%_kept%" (>"%_kept%" echo JAVA_VERSION="%_version%") 2>nul
+
+rem The input and the standard output belong to the command.
+:build
+set "_sources="
+if not defined _checkout goto options
+set _sources="-Dgofka.checkout=%_checkout%"
+if exist "%_jar%" if not exist "%_checkout%\target\gofka.unfinished" goto options
+set "_problem=Building Gofka needs a JDK, but %_java% has no javac. Set JAVA_HOME to a JDK."
+if not exist "%_java:java.exe=javac.exe%" goto fail
+set "_build=%_checkout%\src\main\java\io\gofka\node\packaging\FirstBuild.java"
+"%_java%" -Xmx128m -XX:TieredStopAtLevel=1 -XX:-UsePerfData "%_build%" "%_checkout%" <nul 1>&2
+if not "%ERRORLEVEL%"=="0" exit /b 1
 
 :options
 set "_word=%~1"
@@ -57,6 +77,7 @@ set "_word=%_word:"=%"
 set "_collector=-XX:+UseSerialGC"
 set "_options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-UsePerfData"
 set _own=%GOFKA_OPTS%
+if "%_word%"=="dev" set "_options=-XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
 if "%_word%"=="demo" set "_options=-XX:TieredStopAtLevel=1"
 rem These may run long enough for the second compiler to pay.
 for %%c in (produce consume perf dashboard) do if "%_word%"=="%%c" set "_options="
@@ -96,6 +117,7 @@ set "_key=%_jar:\=_%"
 set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
 if "%_word%"=="server" set "_archive=%_archive%.node"
+if "%_word%"=="dev" set "_archive=%_archive%.node"
 rem Java 17 crashes on an archive that is cut short, even while it verifies the checksums.
 if not exist "%_archive%" goto run
 if not exist "%_archive%.crc" goto run
@@ -105,7 +127,7 @@ for /f "usebackq" %%a in ("%_archive%.crc") do if "%%a"=="%_length%" set "_whole
 if defined _whole set _classes=%_classes% -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=%_archive%"
 
 :run
-"%_java%" %_options% %_collector% %_pause% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*
+"%_java%" %_options% %_collector% %_pause% %_log% %_own% %_classes% %_sources% "-Dgofka.command=%~0" -jar "%_jar%" %*
 exit /b %ERRORLEVEL%
 
 :fail

@@ -8,6 +8,7 @@ import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.Terminal;
 import io.gofka.cli.launch.ClassDataArchive;
+import io.gofka.cli.launch.NewerSources;
 import io.gofka.common.HeapShare;
 import io.gofka.common.HostNames;
 import io.gofka.common.OperatingSystem;
@@ -34,6 +35,7 @@ public final class Main {
   public static void main(String[] args) {
     int exitCode;
     try {
+      noteNewerSources();
       exitCode = run(args);
     } catch (RuntimeException | Error bug) {
       Terminal errors = Terminal.of(System.err);
@@ -52,6 +54,13 @@ public final class Main {
     }
     if (exitCode != GofkaCommand.RUNNING) {
       System.exit(exitCode);
+    }
+  }
+
+  private static void noteNewerSources() {
+    String checkout = System.getProperty(NewerSources.PROPERTY);
+    if (checkout != null) {
+      NewerSources.note(new File(checkout)).ifPresent(Terminal.of(System.err)::println);
     }
   }
 

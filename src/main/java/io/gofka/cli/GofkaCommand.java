@@ -1,6 +1,7 @@
 package io.gofka.cli;
 
 import io.gofka.common.ShellCommand;
+import io.gofka.node.config.ServerOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -194,13 +195,28 @@ public final class GofkaCommand implements Callable<Integer> {
         })
     private String config;
 
+    @Option(
+        names = "--port",
+        paramLabel = "PORT",
+        description =
+            "Port for Kafka's clients; 0 takes a free port. Default: that of the setting listeners, or 9092.")
+    private Optional<Integer> port;
+
+    @Option(
+        names = "--data",
+        paramLabel = "FOLDER",
+        description =
+            "Folder for the node's data. Default: the setting server.data_dir, or ./data.")
+    private Optional<String> data;
+
     ServerCommand(ServerRunner runner) {
       this.runner = runner;
     }
 
     @Override
     public Integer call() {
-      return exitCode(runner.run(Optional.ofNullable(config)));
+      return exitCode(
+          runner.run(Optional.ofNullable(config), Optional.of(new ServerOptions(port, data))));
     }
   }
 

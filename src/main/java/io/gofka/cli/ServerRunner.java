@@ -14,6 +14,7 @@ import io.gofka.node.config.HomeDirectory;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.ServerOptions;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -81,9 +82,14 @@ public final class ServerRunner {
    * @return the exit code if the node didn't start; empty if it runs
    */
   public OptionalInt run(Optional<String> configFile) {
+    return run(configFile, Optional.empty());
+  }
+
+  /** The same with further options from the command line. */
+  OptionalInt run(Optional<String> configFile, Optional<ServerOptions> options) {
     NodeConfig config;
     try {
-      config = NodeConfigReader.read(file(configFile, environment), environment);
+      config = NodeConfigReader.read(file(configFile, environment), environment, options);
     } catch (ConfigMistakesException mistakes) {
       mistakes.notes().forEach(note -> errors.println("Note: " + note));
       mistakes.getMessage().lines().forEach(errors::println);

@@ -8,6 +8,7 @@ import io.gofka.node.NodeStarter;
 import io.gofka.node.RunningNode;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.platform.config.BrokerNetworkKeys;
 import io.gofka.support.InCi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -64,6 +65,41 @@ class GofkaCommandTest {
     assertEquals(
         List.of(1, 1, 2, 2),
         started.stream().map(config -> config.server().id().orElseThrow()).toList());
+  }
+
+  @Test
+  void portAndDataTakePrecedenceOverOtherSettings() {
+    Path data = folder.resolve("my ${data}");
+    Map<String, String> environment =
+        Map.of("KAFKA_LISTENERS", "PLAINTEXT://localhost:7", "SERVER_DATA_DIR", "other");
+    assertEquals(GofkaCommand.RUNNING, run(Map.of(), "server", "--port", "19092"));
+    assertEquals(
+        GofkaCommand.RUNNING, run(environment, "server", "--port=29092", "--data=" + data));
+    assertEquals(
+        List.of("[PLAINTEXT://127.0.0.1:19092]", "[PLAINTEXT://localhost:29092]"),
+        started.stream()
+            .map(it -> it.kafka().get(BrokerNetworkKeys.LISTENERS).toString())
+            .toList());
+    assertEquals(data, started.get(1).server().dataDir());
+    assertEquals(List.of(data), started.get(1).server().logDirs());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --port=1     | KAFKA_ADVERTISED_LISTENERS | PLAINTEXT://host:9092   | option --port: advertised.listeners (environment variable KAFKA_ADVERTISED_LISTENERS) tells
+          --port=1     | KAFKA_LISTENERS            | PLAINTEXT://:2,SSL://:3 | has 2 listeners for clients
+          --port=65536 | HOME                       | /                       | option --port: listeners is "PLAINTEXT://127.0.0.1:65536"
+          --data=here  | KAFKA_LOG_DIRS             | there                   | option --data: log.dirs (environment variable KAFKA_LOG_DIRS) names
+          """)
+  void optionThatCannotHaveItsEffectIsRefused(
+      String option, String variable, String value, String message) {
+    assertEquals(1, run(Map.of(variable, value), "server", option));
+    String told = runnerErrors.toString(StandardCharsets.UTF_8);
+    assertTrue(told.contains(message), told);
+    assertEquals(List.of(), started);
   }
 
   @Test

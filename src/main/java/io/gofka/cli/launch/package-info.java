@@ -7,5 +7,7 @@
  * <p>Commands have one archive, and nodes another. Both are due after the first successful command
  * or start, for each new Java or jar, and if an archive is damaged. The maker has a low priority,
  * except on Windows.
+ *
+ * <p>In a checkout, {@link io.gofka.cli.launch.NewerSources} says when the jar is out of date.
  */
 package io.gofka.cli.launch;

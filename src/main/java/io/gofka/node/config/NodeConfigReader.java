@@ -58,11 +58,20 @@ public final class NodeConfigReader {
    * @throws ConfigMistakesException when the node can't start with this configuration
    */
   public static NodeConfig read(Optional<Path> file, Map<String, String> environment) {
+    return read(file, environment, Optional.empty());
+  }
+
+  /** The same with the options of {@code gofka server}. */
+  public static NodeConfig read(
+      Optional<Path> file, Map<String, String> environment, Optional<ServerOptions> options) {
     NodeConfigReader reader = new NodeConfigReader();
     JaasFile.ofJvm().ifPresent(reader.given::put);
     file.ifPresent(reader.given::readFile);
     EnvironmentSettings.read(environment, reader.given);
     reader.expand(environment);
+    if (options.isPresent()) {
+      options.get().addTo(reader.given);
+    }
     return reader.checked(environment);
   }
 

@@ -112,7 +112,19 @@ class ScriptTest {
     write("my jdk/release", "JAVA_VERSION=\"1.8.0_402\"\n");
     assertFails("./gofka", "is 1.8.0_402. Set JAVA_HOME to a newer one.");
     write("my gofka/bin/pom.xml", "");
-    assertFails("./gofka", "run: ./mvnw");
+    write("my jdk/release", "JAVA_VERSION=\"21\"\n");
+    assertFails("./gofka", "has no javac. Set JAVA_HOME to a JDK.");
+  }
+
+  @Test
+  void installationWithARuntimeUsesNoOtherJava() throws IOException {
+    write("my jdk/release", "JAVA_VERSION=\"1.8.0_402\"\n");
+    write("my gofka/runtime/release", "JAVA_VERSION=\"25\"\n");
+    assertFails("./gofka", "my gofka/runtime/bin/java is missing or not executable");
+
+    write("my gofka/runtime/bin/java", "#!/bin/sh\nexit 8\n");
+    assertEquals(8, run("./gofka topics").exitCode());
+    assertEquals(8, run("JAVA_HOME=none ./gofka topics").exitCode());
   }
 
   private String makeArchives() throws IOException {

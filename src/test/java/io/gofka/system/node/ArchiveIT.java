@@ -47,7 +47,7 @@ class ArchiveIT {
     String name =
         Files.readString(Path.of("README.md")).replaceAll("(?s).*target/(\\S+\\.tar\\.gz).*", "$1");
     out("tar -xzf '" + GofkaProcess.jar().resolveSibling(name) + "' --strip-components 1");
-    node = start("exec " + readme("./mvnw").lines().skip(1).findFirst().orElseThrow());
+    node = start("exec " + readme("./gofka").strip());
     Await.until(
         () -> "the node is ready: " + node.out() + node.err(),
         () -> node.out().contains("is ready for"));

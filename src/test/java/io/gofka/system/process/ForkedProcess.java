@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.LIMIT;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,6 +59,17 @@ public final class ForkedProcess implements AutoCloseable {
   /** Starts a program that reads the file {@code in} (none when null). */
   public static ForkedProcess start(
       List<String> command, Map<String, String> environment, Path in) {
+    return startReading(
+        command, environment, ProcessBuilder.Redirect.from(in == null ? NO_INPUT : in.toFile()));
+  }
+
+  /** Starts a program that reads what is written to {@link #input}. */
+  public static ForkedProcess withInput(List<String> command, Map<String, String> environment) {
+    return startReading(command, environment, ProcessBuilder.Redirect.PIPE);
+  }
+
+  private static ForkedProcess startReading(
+      List<String> command, Map<String, String> environment, ProcessBuilder.Redirect in) {
     try {
       Path folder = TestFolders.create("process");
       Path out = folder.resolve("out");
@@ -65,7 +77,7 @@ public final class ForkedProcess implements AutoCloseable {
       var builder = new ProcessBuilder(command);
       builder.environment().putAll(environment);
       builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.redirectInput(in == null ? NO_INPUT : in.toFile());
+      builder.redirectInput(in);
       return new ForkedProcess(command, builder.start(), out, err);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -93,6 +105,10 @@ public final class ForkedProcess implements AutoCloseable {
     try (var process = start(command)) {
       return process.await(limit);
     }
+  }
+
+  public OutputStream input() {
+    return process.getOutputStream();
   }
 
   public long pid() {

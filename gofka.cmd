@@ -117,7 +117,7 @@ set "_key=%_jar:\=_%"
 set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
 if "%_word%"=="server" set "_archive=%_archive%.node"
-if "%_word%"=="dev" set "_archive=%_archive%.node"
+if "%_word%"=="dev" set "_archive=%_archive%.dev"
 rem Java 17 crashes on an archive that is cut short, even while it verifies the checksums.
 if not exist "%_archive%" goto run
 if not exist "%_archive%.crc" goto run

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.gofka.cli.GofkaCommand;
 import io.gofka.cli.launch.ArchiveMaker;
+import io.gofka.local.LocalCluster;
+import io.gofka.local.LocalClusterBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +18,8 @@ import java.util.List;
 /**
  * Runs the code that belongs into the class-data archives. Without arguments, it starts a single
  * node and a cluster of two nodes in the current folder, on free ports of 127.0.0.1. A second JVM
- * gets the cluster's address as its argument, and runs the usual commands against it.
+ * gets the cluster's address as its argument, and runs the usual commands against it. With the
+ * argument {@code dev}, it runs that command, and then uses such a cluster.
  */
 final class TrainingRun {
   private static final String NODE =
@@ -62,6 +65,8 @@ final class TrainingRun {
   public static void main(String[] args) throws IOException, InterruptedException {
     if (args.length == 0) {
       runNodes();
+    } else if (args[0].equals("dev")) {
+      runDev();
     } else {
       runCommands(args[0]);
     }
@@ -73,6 +78,15 @@ final class TrainingRun {
       run(command + " --bootstrap " + bootstrap, 0);
     }
     run("completion bash", 0);
+  }
+
+  private static void runDev() {
+    run("dev --json --until-input-ends", 0);
+    try (LocalCluster cluster =
+        new LocalClusterBuilder().nodes(2).topic("training", 1).httpPort(0).start()) {
+      run("produce training 1.yaml --bootstrap " + cluster.bootstrap(), 0);
+      run("consume training --group training --end --bootstrap " + cluster.bootstrap(), 0);
+    }
   }
 
   private static void runNodes() throws IOException, InterruptedException {

@@ -27,7 +27,7 @@ public final class HeldPort implements AutoCloseable {
   /**
    * @param wanted 0 for any
    */
-  static HeldPort take(int wanted) throws IOException {
+  public static HeldPort take(int wanted) throws IOException {
     SocketChannel holder = SocketChannel.open(StandardProtocolFamily.INET);
     try {
       holder.setOption(StandardSocketOptions.SO_REUSEADDR, true);
@@ -75,7 +75,7 @@ public final class HeldPort implements AutoCloseable {
     return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
   }
 
-  int number() {
+  public int number() {
     return number;
   }
 

@@ -12,6 +12,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.common.tls.LogLines;
+import io.gofka.local.HeldPort;
 import io.gofka.support.InCi;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The process that makes the class-data archives. In a training run, the JVM of the nodes and the
- * JVM of the commands list their classes; further JVMs write them. An archive gets its name only
- * when it is whole and on disk.
+ * The process that makes the class-data archives. In training runs, the JVMs of the nodes, of the
+ * commands and of {@code gofka dev} list their classes; further JVMs write them. An archive gets
+ * its name only when it is whole and on disk.
  */
 public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
@@ -30,7 +30,7 @@ public final class ArchiveMaker {
   /** Only with G1 does Java 17 also archive objects, such as the graph of its modules. */
   private static final String G1 = "-XX:+UseG1GC";
 
-  /** Each Java and each installation has its own pair, of some 110 MB. */
+  /** Each Java and each installation has its own set, of some 170 MB. */
   private static final int MAX_ARCHIVES = 4;
 
   private static final long STEP_LIMIT_MINUTES = 10;
@@ -63,6 +63,8 @@ public final class ArchiveMaker {
       train(own, "nodes");
       write(own, "commands", SERIAL, archive);
       write(own, "nodes", G1, ClassDataArchive.ofNodes(archive));
+      train(own, "dev", "dev");
+      write(own, "dev", SERIAL, ClassDataArchive.ofDev(archive));
     } finally {
       delete(own);
       work.toFile().delete(); // Unless the maker for a newer jar is in it.
@@ -101,6 +103,8 @@ public final class ArchiveMaker {
     List<String> command = new ArrayList<>();
     command.add(ProgramFile.java().toString());
     command.addAll(List.of("-Xmx256m", collector, "-XX:TieredStopAtLevel=1"));
+    // A process that is killed leaves files only in the folder.
+    command.addAll(List.of("-XX:-UsePerfData", "-Djava.io.tmpdir=" + folder.toAbsolutePath()));
     command.addAll(List.of("-cp", ProgramFile.path().toString()));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command)
@@ -111,6 +115,7 @@ public final class ArchiveMaker {
 
   private static void run(ProcessBuilder step) throws IOException, InterruptedException {
     Process process = step.start();
+    process.getOutputStream().close();
     if (!process.waitFor(STEP_LIMIT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
@@ -125,8 +130,8 @@ public final class ArchiveMaker {
     for (int i = MAX_ARCHIVES; i < stamps.length; i++) {
       String stamp = stamps[i].getPath();
       String archive = stamp.substring(0, stamp.length() - suffix.length());
-      for (String file : List.of(archive, archive + ClassDataArchive.NODE_SUFFIX)) {
-        delete(Path.of(file));
+      for (Path file : ClassDataArchive.all(Path.of(archive))) {
+        delete(file);
         delete(Path.of(file + ClassDataArchive.CHECKSUM_SUFFIX));
       }
       delete(Path.of(archive + WORK_SUFFIX));

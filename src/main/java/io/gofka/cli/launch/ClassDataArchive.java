@@ -19,14 +19,15 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
  * The archives for this Java and this jar: the archive for commands, which a script has named, and
- * beside it the archive for nodes. They are separate because a JVM reads all of its archive, and
- * keeps it in memory.
+ * beside it the archives for nodes and for {@code gofka dev}. They are separate because a JVM reads
+ * all of its archive, and keeps it in memory.
  *
  * <p>A file says for which versions of Java and jar the last attempt to make the archives began,
  * and its date says when. Each archive has a file with its length and checksum. The scripts compare
@@ -36,7 +37,6 @@ import java.util.zip.CheckedInputStream;
 public final class ClassDataArchive {
   static final String STAMP_SUFFIX = ".txt";
   static final String CHECKSUM_SUFFIX = ".crc";
-  static final String NODE_SUFFIX = ".node";
 
   private static final String PROPERTY = "gofka.class.archive";
 
@@ -54,7 +54,15 @@ public final class ClassDataArchive {
   }
 
   static Path ofNodes(Path archive) {
-    return Path.of(archive + NODE_SUFFIX);
+    return Path.of(archive + ".node");
+  }
+
+  static Path ofDev(Path archive) {
+    return Path.of(archive + ".dev");
+  }
+
+  static List<Path> all(Path archive) {
+    return List.of(archive, ofNodes(archive), ofDev(archive));
   }
 
   private static Optional<Path> path() {
@@ -109,9 +117,16 @@ public final class ClassDataArchive {
   }
 
   private static boolean areUsable(Path archive, boolean isAccepted) {
-    return isAccepted
-        ? hasItsLength(archive) && hasItsLength(ofNodes(archive))
-        : isIntact(archive) && isIntact(ofNodes(archive));
+    for (Path each : all(archive)) {
+      if (isAccepted ? !hasItsLength(each) : !isIntact(each)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean areWritten(Path archive) {
+    return Files.exists(archive) && Files.exists(ofNodes(archive)) && Files.exists(ofDev(archive));
   }
 
   private static boolean isIntact(Path archive) {
@@ -150,13 +165,14 @@ public final class ClassDataArchive {
         return false;
       }
       if (Arrays.equals(wanted, Channels.newInputStream(file).readNBytes(wanted.length + 1))
-          && ((Files.exists(archive) && Files.exists(ofNodes(archive)))
+          && (areWritten(archive)
               ? areUsable(archive, isAccepted)
               : timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
         return false;
       }
-      Files.deleteIfExists(archive);
-      Files.deleteIfExists(ofNodes(archive));
+      for (Path each : all(archive)) {
+        Files.deleteIfExists(each);
+      }
       file.truncate(0).write(ByteBuffer.wrap(wanted));
       return true;
     }

@@ -4,9 +4,9 @@
  * io.gofka.cli.launch.ClassDataArchive} decides when the archives are due, and {@link
  * io.gofka.cli.launch.ArchiveMaker} makes them in the background.
  *
- * <p>Commands have one archive, and nodes another. Both are due after the first successful command
- * or start, for each new Java or jar, and if an archive is damaged. The maker has a low priority,
- * except on Windows.
+ * <p>Commands, nodes and {@code gofka dev} have an archive each. All are due after the first
+ * successful command or start, for each new Java or jar, and if an archive is damaged. The maker
+ * has a low priority, except on Windows.
  *
  * <p>In a checkout, {@link io.gofka.cli.launch.NewerSources} says when the jar is out of date.
  */

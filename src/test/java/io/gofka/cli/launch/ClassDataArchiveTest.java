@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +43,7 @@ class ClassDataArchiveTest {
     }
     Files.createDirectories(folder.resolve("3.jsa.work/data"));
     Files.createFile(folder.resolve("3.jsa.node"));
+    Files.createFile(folder.resolve("3.jsa.dev"));
     Files.createFile(folder.resolve("3.jsa.node.crc"));
 
     ArchiveMaker.deleteOldest(folder);
@@ -63,7 +63,7 @@ class ClassDataArchiveTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a.jsa", "a.jsa.node"})
+  @ValueSource(strings = {"a.jsa", "a.jsa.node", "a.jsa.dev"})
   void archiveThatTheJvmRejectsIsMadeAgainOnlyIfItIsDamaged(String damaged) throws IOException {
     Path archive = folder.resolve("a.jsa");
     assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
@@ -78,7 +78,7 @@ class ClassDataArchiveTest {
 
   /** Without Gofka's archive, the JVM accepts its own archive. */
   @ParameterizedTest
-  @ValueSource(strings = {"a.jsa", "a.jsa.node", "a.jsa.crc"})
+  @ValueSource(strings = {"a.jsa", "a.jsa.node", "a.jsa.dev", "a.jsa.crc"})
   void archiveThatTheScriptHasLeftOutIsMadeAgain(String cut) throws IOException {
     Path archive = folder.resolve("a.jsa");
     assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
@@ -88,7 +88,7 @@ class ClassDataArchiveTest {
   }
 
   private static void make(Path archive) throws IOException {
-    for (Path file : List.of(archive, ClassDataArchive.ofNodes(archive))) {
+    for (Path file : ClassDataArchive.all(archive)) {
       Files.writeString(file, "classes");
       Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(file));
     }

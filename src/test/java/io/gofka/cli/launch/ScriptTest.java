@@ -59,6 +59,7 @@ class ScriptTest {
   void nodesAndCommandsHaveArchivesOfTheirOwn() throws IOException {
     String archive = makeArchives();
     assertTrue(run("./gofka").out().contains("SharedArchiveFile=" + archive + ".node\n"));
+    assertTrue(run("./gofka dev").out().contains("SharedArchiveFile=" + archive + ".dev\n"));
     assertTrue(run("./gofka topics").out().contains("SharedArchiveFile=" + archive + "\n"));
   }
 
@@ -132,7 +133,7 @@ class ScriptTest {
     String option =
         run("./gofka").out().lines().filter(line -> line.startsWith(named)).findAny().orElseThrow();
     String archive = option.substring(named.length());
-    for (String file : List.of(archive, archive + ".node")) {
+    for (String file : List.of(archive, archive + ".node", archive + ".dev")) {
       write(file, "classes");
       Files.write(Path.of(file + ".crc"), ClassDataArchive.checksum(Path.of(file)));
     }

@@ -145,7 +145,8 @@ class ArchiveIT {
 
   private static boolean hasClassArchive() {
     return out("ls cache/gofka || true")
-        .matches("(\\d+\\.jsa)\n\\1\\.crc\n\\1\\.node\n\\1\\.node\\.crc\n\\1\\.txt\n");
+        .matches(
+            "(\\d+\\.jsa)\n\\1\\.crc\n\\1\\.dev\n\\1\\.dev\\.crc\n\\1\\.node\n\\1\\.node\\.crc\n\\1\\.txt\n");
   }
 
   /** The block with this text, for the archive. */

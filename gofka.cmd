@@ -9,7 +9,6 @@ rem Paths may contain parentheses and exclamation marks, so there are no blocks 
 setlocal EnableExtensions DisableDelayedExpansion
 
 for %%f in ("%~dp0..\gofka.jar") do set "_jar=%%~ff"
-if exist "%~dp0..\lib\gofka.jar" for %%f in ("%~dp0..\lib\gofka.jar") do set "_jar=%%~ff"
 set "_problem=%_jar% is missing. Leave this script in the folder bin of the archive, and add that to the PATH."
 set "_checkout="
 if exist "%~dp0pom.xml" for %%f in ("%~dp0.") do set "_checkout=%%~ff"

@@ -134,7 +134,7 @@ class DevIT {
   void givenPortsAreUsedOrTheStartFailsWithItsCause() throws IOException {
     int port = Ports.free();
     int httpPort = Ports.free();
-    try (var taken = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       assertFails(1, "port " + port + " can't be opened", "--port=" + taken.getLocalPort());
     }
     assertFails(1, "num.partitions is \"many\"", "--config=num.partitions=many");
@@ -198,7 +198,7 @@ class DevIT {
   }
 
   private static void connect(String address) throws IOException {
-    new Socket("127.0.0.1", Integer.parseInt(address.split(":")[1])).close();
+    new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(address.split(":")[1])).close();
   }
 
   /** A POST if there is a body. */

@@ -4,6 +4,8 @@ import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.shard.damage.CopySources.Holder;
+import io.gofka.log.shard.damage.RepairDecisions.Request;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.List;
 import java.util.Optional;
@@ -18,31 +20,30 @@ import java.util.function.Consumer;
  * records.
  */
 final class CopyBesideGaps {
-  /** The steps of the repair. Neither answers once the repair is interrupted. */
-  interface Steps {
-    void ask(OffsetRange range, boolean emptiesAborted, Consumer<Optional<Copy>> answered);
-
-    /** Tries to load the aborted transactions of the segment that has this offset. */
-    void loadAborted(long offset, Runnable then);
-  }
-
   private final PartitionLog log;
-  private final Steps steps;
+  private final RepairCalls calls;
+  private final Holder source;
   private final OffsetRange range;
   private final Consumer<Optional<Copy>> ended;
 
   /**
    * @param range within one segment
    */
-  CopyBesideGaps(PartitionLog log, Steps steps, OffsetRange range, Consumer<Optional<Copy>> ended) {
+  CopyBesideGaps(
+      PartitionLog log,
+      RepairCalls calls,
+      Holder source,
+      OffsetRange range,
+      Consumer<Optional<Copy>> ended) {
     this.log = log;
-    this.steps = steps;
+    this.calls = calls;
+    this.source = source;
     this.range = range;
     this.ended = ended;
   }
 
   void start() {
-    steps.ask(range, true, this::onFirstAnswer);
+    calls.ask(source, range, Request.WITHOUT_ABORTED, this::onFirstAnswer);
   }
 
   private void onFirstAnswer(Optional<Copy> answer) {
@@ -55,7 +56,7 @@ final class CopyBesideGaps {
       ended.accept(answer);
     } else {
       long offset = Math.max(range.startOffset(), log.logStartOffset());
-      steps.loadAborted(offset, () -> onLoaded(answer.get(), offset, emptied));
+      calls.loadAborted(offset, () -> onLoaded(answer.get(), offset, emptied));
     }
   }
 
@@ -65,9 +66,10 @@ final class CopyBesideGaps {
     List<AbortedTransaction> known = isLoaded ? log.reader().aborted(offset, endOffset) : List.of();
     if (emptied.stream().allMatch(batch -> known.stream().anyMatch(it -> it.contains(batch)))) {
       long segmentsHash = first.source().segmentsHash();
-      steps.ask(
+      calls.ask(
+          source,
           new OffsetRange(range.startOffset(), endOffset),
-          false,
+          Request.ALL_RECORDS,
           whole -> ended.accept(whole.filter(it -> it.source().segmentsHash() == segmentsHash)));
     } else if (isLoaded && endOffset <= log.lastStableOffset()) {
       ended.accept(Optional.of(first));

@@ -5,14 +5,16 @@ import io.gofka.log.compact.ReplacedRecords;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
 import io.gofka.log.partition.CopyRules;
+import io.gofka.log.partition.CopyRules.LogFacts;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.shard.damage.CopySources.Holder;
+import io.gofka.log.shard.damage.RepairDecisions.Request;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
@@ -21,60 +23,42 @@ import java.util.function.Consumer;
  * value, it has the value's tombstone, which may have expired here.
  */
 final class CopyCompaction {
-  /** The steps of the repair. Neither answers once the repair is interrupted or has failed. */
-  interface Steps {
-    /** Asks the copy's source for decided batches, without aborted records. */
-    void askCommitted(OffsetRange range, Consumer<Optional<Copy>> answered);
-
-    <T> void onWorker(Callable<T> step, Consumer<T> done);
-  }
-
   private final PartitionLog log;
-  private final CopyRules rules;
-  private final Steps steps;
+  private final RepairCalls calls;
+  private final Holder holder;
   private final Copy copy;
   private final Consumer<Optional<Copy>> ended;
   private final long cleanOffset;
-  // No replica has compacted anything because of later records.
+  // No replica has removed a record because of a record from this offset on.
   private final long endOffset;
 
   /**
    * @param ended gets nothing if the source is damaged further on, or has changed meanwhile
    */
   CopyCompaction(
-      PartitionLog log, CopyRules rules, Steps steps, Copy copy, Consumer<Optional<Copy>> ended) {
+      PartitionLog log,
+      CopyRules rules,
+      RepairCalls calls,
+      Holder holder,
+      Copy copy,
+      Consumer<Optional<Copy>> ended) {
     this.log = log;
-    this.rules = rules;
-    this.steps = steps;
+    this.calls = calls;
+    this.holder = holder;
     this.copy = copy;
     this.ended = ended;
-    this.cleanOffset = rules.neededCleanOffset(copy);
+    this.cleanOffset = rules.neededCleanOffset(LogFacts.of(log), copy);
     this.endOffset = Math.min(cleanOffset, log.lastStableOffset());
-  }
-
-  /**
-   * Whether the topic's settings let compaction remove records of the copy. A log's removals don't
-   * prove that: a log that was copied across a compacted log's gap counts as compacted up to the
-   * high watermark.
-   *
-   * @param timestampMs wall clock
-   */
-  static boolean isAllowed(PartitionLog log, Copy copy, long timestampMs) {
-    long lagMs = log.config().cleaning().minLagMs();
-    return log.config().compact()
-        && (lagMs == 0
-            || copy.verifiedBatches().orElse(List.of()).stream()
-                .allMatch(batch -> batch.maxTimestamp() <= timestampMs - lagMs));
   }
 
   void start(UUID hashKey) {
     Optional<List<RecordBatch>> batches = copy.verifiedBatches();
-    // The last stable offset must be as high as it was where the records were compacted.
+    // This log must have committed all records that have replaced a record of the copy.
     if (batches.isEmpty() || log.highWatermark() < replacingEndOffset()) {
       ended.accept(Optional.empty());
       return;
     }
-    steps.onWorker(
+    calls.onWorker(
         () -> new ReplacedRecords(batches.get(), hashKey),
         replaced -> read(copy.startOffset(), replaced));
   }
@@ -87,21 +71,25 @@ final class CopyCompaction {
 
   private void read(long offset, ReplacedRecords replaced) {
     if (offset >= endOffset) {
-      steps.onWorker(replaced::remaining, rest -> ended.accept(Optional.of(withBatches(rest))));
+      calls.onWorker(replaced::remaining, rest -> ended.accept(Optional.of(withBatches(rest))));
       return;
     }
-    steps.askCommitted(
+    calls.ask(
+        holder,
         new OffsetRange(offset, endOffset),
+        Request.WITHOUT_ABORTED,
         answer ->
             answer
-                .filter(later -> later.covers(offset) && rules.hasSameHistory(later))
+                .filter(
+                    later ->
+                        later.covers(offset) && CopyRules.hasSameHistory(LogFacts.of(log), later))
                 .filter(later -> later.source().segmentsHash() == copy.source().segmentsHash())
                 .ifPresentOrElse(
                     later -> onLater(later, replaced), () -> ended.accept(Optional.empty())));
   }
 
   private void onLater(Copy later, ReplacedRecords replaced) {
-    steps.onWorker(
+    calls.onWorker(
         () -> {
           replaced.onCommitted(
               later.verifiedBatches().orElseThrow(() -> new IOException("a copy is damaged")));

@@ -2,237 +2,195 @@ package io.gofka.log.shard.damage;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches.Copy;
-import io.gofka.log.partition.CopyRules;
-import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.SegmentRewrite;
-import io.gofka.log.segment.Segment;
+import io.gofka.log.partition.SegmentRewrite.Filled;
 import io.gofka.log.shard.damage.CopySources.Holder;
-import io.gofka.log.shard.damage.GuidedRepair.Guide;
-import io.gofka.log.shard.damage.SegmentRepair.Parts;
-import io.gofka.log.shard.damage.SegmentRepair.Uncopied;
-import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.SourceWalk;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Asks one source after the other for the beginning of a damaged range, and lets the {@link
- * SegmentRepair} go on with the first copy that fits.
+ * Asks one source after the other for the beginning of a damaged range, and carries out the {@link
+ * RepairStep} for each answer. It ends when a copy is in the new segment, or no source is left.
  */
-final class CopySearch implements CopyCompaction.Steps {
-  /** The segment that is repaired, and what its repair knows. */
-  record Subject(
-      ShardPartition partition,
-      PartitionLog log,
-      Segment segment,
-      SegmentRewrite rewrite,
-      CopyRules rules,
-      Optional<GivenUp> givenUp) {}
+final class CopySearch {
+  enum Purpose {
+    TAKE,
+    /** Writes nothing, and only finds out whether the segment is worth writing anew. */
+    PROBE
+  }
 
-  private final SegmentRepair repair;
-  private final Parts parts;
-  private final PartitionLog log;
-  private final Segment segment;
+  sealed interface Result {}
+
+  /** The copy is in the new segment. */
+  record Taken(Holder source, Copy copy, Filled filled) implements Result {}
+
+  /** No source has the offsets, and an operator has given them up. */
+  record Lost(Copy gap) implements Result {}
+
+  /** A probe has found that a repair could succeed now. */
+  record WorthAnAttempt() implements Result {}
+
+  /** See {@link SegmentRepair.Uncopied}. */
+  record NotFound(
+      Set<Integer> silent, Set<Integer> undamaged, Set<Integer> unfitting, List<Guide> guides)
+      implements Result {}
+
+  private final DamagedSegment damaged;
   private final SegmentRewrite rewrite;
-  private final CopyRules rules;
-  private final Optional<GivenUp> givenUp;
+  private final RepairCalls calls;
+  private final Optional<Guide> guide;
   private final OffsetRange range;
-  // Only finds out whether an attempt is worth while.
-  private final boolean isProbe;
-  private final Iterator<Holder> remaining;
-  private final SortedSet<Integer> silent = new TreeSet<>();
-  private final SortedSet<Integer> undamaged = new TreeSet<>();
-  private final SortedSet<Integer> unfitting = new TreeSet<>();
+  private final Purpose purpose;
+  private final Consumer<Result> ended;
+  private final SourceWalk<Holder> walk = new SourceWalk<>(this::ask, this::onNoCopy);
+  private final List<Holder> refused = new ArrayList<>();
   private final List<Guide> guides = new ArrayList<>();
-  private Holder source;
 
+  /**
+   * @param guide is asked first
+   */
   CopySearch(
-      SegmentRepair repair, Parts parts, Subject subject, OffsetRange range, boolean isProbe) {
-    this.repair = repair;
-    this.parts = parts;
-    this.log = subject.log();
-    this.segment = subject.segment();
-    this.rewrite = subject.rewrite();
-    this.rules = subject.rules();
-    this.givenUp = subject.givenUp();
+      DamagedSegment damaged,
+      RepairCalls calls,
+      Optional<Guide> guide,
+      OffsetRange range,
+      Purpose purpose,
+      Consumer<Result> ended) {
+    this.damaged = damaged;
+    this.rewrite = damaged.rewrite();
+    this.calls = calls;
+    this.guide = guide;
     this.range = range;
-    this.isProbe = isProbe;
-    this.remaining =
-        parts.sources().of(subject.partition(), range.startOffset()).stream()
-            .sorted(
-                Comparator.comparing(
-                    it -> !repair.guide().map(Guide::source).equals(Optional.of(it))))
-            .iterator();
+    this.purpose = purpose;
+    this.ended = ended;
   }
 
   void start() {
-    if (givenUp.filter(lost -> lost.takesCopyOf(range)).isPresent()) {
-      onNoCopy();
-    } else {
-      askNext();
-    }
-  }
-
-  private void askNext() {
-    if (!remaining.hasNext()) {
+    if (damaged.givenUp().filter(lost -> lost.takesCopyOf(range)).isPresent()) {
       onNoCopy();
       return;
     }
-    source = remaining.next();
-    repair.ask(source, range, this::onAnswer);
+    Optional<Holder> first = guide.map(Guide::source);
+    walk.start(
+        calls.sourcesOf(range).stream()
+            .sorted(Comparator.comparing(source -> !first.equals(Optional.of(source))))
+            .toList());
   }
 
-  private void onNoCopy() {
-    Optional<Copy> gap = givenUp.flatMap(lost -> lost.replacement(range));
-    // The markers are planned for gaps that are left in the order of the log.
-    if (gap.isEmpty() || !unfitting.isEmpty() || hasEarlierDamage()) {
-      repair.patchOtherRanges(
-          range, patches -> new Uncopied(range, silent, undamaged, unfitting, guides, patches));
-    } else if (isProbe) {
-      repair.copyIntact();
+  private RepairDecisions decisions() {
+    return damaged.decisionsAt(range.startOffset(), guide);
+  }
+
+  private void ask(Holder source) {
+    calls.ask(
+        source,
+        range,
+        decisions().request(),
+        answer -> walk.onAnswer(answer, copy -> onCopy(source, copy)));
+  }
+
+  private void onCopy(Holder source, Copy copy) {
+    RepairStep step = decisions().onCopy(source, copy);
+    if (purpose == Purpose.PROBE && step != RepairStep.SKIP) {
+      probe(source, copy);
     } else {
-      repair.leaveGap(gap.get());
+      perform(step, source, copy);
     }
   }
 
-  /** A set-aside log is no reason to wait, or to copy this replica again. */
-  private void note(Set<Integer> sources) {
-    if (!source.isSetAside()) {
-      sources.add(source.id());
-    }
-  }
-
-  private void onAnswer(Optional<Copy> answer) {
-    if (answer.isEmpty()) {
-      note(silent);
-      askNext();
-      return;
-    }
-    Copy copy = answer.get();
-    if (!copy.source().isDamaged()) {
-      note(undamaged);
-    }
-    if (copy.endOffset() > Math.max(copy.startOffset(), range.startOffset())
-        && copy.startOffset() <= Math.max(range.startOffset(), log.logStartOffset())) {
-      onCopy(copy);
-    } else {
-      askNext();
-    }
-  }
-
-  private void onCopy(Copy copy) {
-    boolean isAllowed = mayDiffer(copy);
-    if (isProbe) {
-      probe(copy, isAllowed || mayBeMadeToFit(copy));
-    } else if (isAllowed && rules.mayLackMarkers(range.startOffset(), copy)) {
-      // The very same batches need no check, which reads the whole log before them.
-      fill(copy, false, () -> fillIfMarked(copy));
-    } else if (isAllowed && mayHaveMovedMarkers(copy)) {
-      fill(copy, false, () -> fillIfCommitsAreMarked(copy));
-    } else {
-      fill(copy, isAllowed, () -> makeFit(copy));
-    }
-  }
-
-  /** While this log gives records up, its markers are planned for the copies. */
-  private boolean mayHaveMovedMarkers(Copy copy) {
-    return givenUp.isEmpty() && rules.mayHaveMovedMarkers(range.startOffset(), copy);
-  }
-
-  private void fill(Copy copy, boolean mayDiffer, Runnable refused) {
-    repair.fill(range, source, copy, () -> rewrite.fill(copy, mayDiffer), refused);
-  }
-
-  private boolean mayDiffer(Copy copy) {
-    // The bucket doesn't tell how its records were compacted, or what was given up.
-    boolean isUnknown = source.isBucket() && repair.mayHaveGaps(range);
-    return !isUnknown && !expiresTooEarly(copy) && rules.allow(range.startOffset(), copy);
-  }
-
-  /** A lagging follower would drop its log, which may have the only copy of earlier damage. */
-  private boolean expiresTooEarly(Copy copy) {
-    return mayLackExpired(copy) && hasEarlierDamage();
-  }
-
-  private boolean mayLackExpired(Copy copy) {
-    return CopyRules.expiredEndOffset(range.startOffset(), copy) > 0;
-  }
-
-  private boolean mayBeMadeToFit(Copy copy) {
-    return !source.isBucket()
-        && !source.isSetAside()
-        && !expiresTooEarly(copy)
-        && rules.hasSameHistory(copy)
-        && (rules.mayBringBack(range.startOffset(), copy)
-            ? CopyCompaction.isAllowed(log, copy, parts.loop().timestampMs())
-            : mayLackExpired(copy));
-  }
-
-  private void makeFit(Copy copy) {
-    if (!mayBeMadeToFit(copy)) {
-      onUnfitting();
-    } else if (rules.mayBringBack(range.startOffset(), copy)) {
-      new CopyCompaction(
-              log, rules, this, copy, rest -> rest.ifPresentOrElse(this::onCopy, this::onUnfitting))
-          .start(parts.uniqueIds().get());
-    } else if (repair.guide().filter(ahead -> ahead.hasGiven(source, copy)).isPresent()) {
+  private void perform(RepairStep step, Holder source, Copy copy) {
+    Runnable refuse = () -> refuse(source);
+    Runnable notTaken = () -> perform(decisions().onNotTaken(source, copy), source, copy);
+    Runnable take = () -> fill(source, copy, () -> rewrite.fill(copy, true), notTaken);
+    switch (step) {
+      case SKIP -> walk.next();
+      case TAKE -> take.run();
+      case TAKE_IF_IDENTICAL -> takeIfIdentical(source, copy, notTaken);
+      // An identical copy saves the check, which reads the whole log before the damage.
+      case CHECK_MARKERS ->
+          takeIfIdentical(source, copy, () -> calls.checkMarkers(copy, take, notTaken));
+      case CHECK_COMMIT_MARKERS ->
+          takeIfIdentical(source, copy, () -> calls.checkCommitMarkers(copy, take, notTaken));
+      case COMPACT_COPY -> compact(source, copy);
+      case FOLLOW_GUIDE -> {
+        guides.add(new Guide(source, copy.source().segmentsHash()));
+        refuse.run();
+      }
       // A guide that has given records up may have its markers at other offsets.
-      repair.checkMarkers(
-          copy,
-          () ->
-              repair.fill(
-                  range, source, copy, () -> rewrite.fillAfterSurviving(copy), this::onUnfitting),
-          this::onUnfitting);
-    } else {
-      guides.add(new Guide(source, copy.source().segmentsHash()));
-      onUnfitting();
+      case TAKE_FROM_GUIDE ->
+          calls.checkMarkers(
+              copy,
+              () -> fill(source, copy, () -> rewrite.fillAfterSurviving(copy), refuse),
+              refuse);
+      case REFUSE -> refuse.run();
     }
   }
 
-  @Override
-  public void askCommitted(OffsetRange later, Consumer<Optional<Copy>> answered) {
-    repair.askCommitted(source, later, answered);
+  private void takeIfIdentical(Holder source, Copy copy, Runnable otherwise) {
+    fill(source, copy, () -> rewrite.fill(copy, false), otherwise);
   }
 
-  @Override
-  public <T> void onWorker(Callable<T> step, Consumer<T> done) {
-    repair.onWorker(step, done);
-  }
-
-  private boolean hasEarlierDamage() {
-    return log.damage().existsBefore(segment.baseOffset());
-  }
-
-  private void probe(Copy copy, boolean mayDiffer) {
-    onWorker(
-        () -> mayDiffer || rewrite.patch().fits(range, copy),
-        fits -> {
-          if (fits) {
-            repair.copyIntact();
+  private void fill(Holder source, Copy copy, Callable<Filled> filling, Runnable otherwise) {
+    calls.onWorker(
+        filling,
+        filled -> {
+          if (filled == Filled.REFUSED) {
+            otherwise.run();
           } else {
-            onUnfitting();
+            ended.accept(new Taken(source, copy, filled));
           }
         });
   }
 
-  private void fillIfMarked(Copy copy) {
-    repair.checkMarkers(copy, () -> fill(copy, true, () -> makeFit(copy)), () -> makeFit(copy));
+  private void compact(Holder source, Copy copy) {
+    Consumer<Optional<Copy>> compacted =
+        rest -> rest.ifPresentOrElse(it -> onCopy(source, it), () -> refuse(source));
+    new CopyCompaction(damaged.log(), damaged.rules(), calls, source, copy, compacted)
+        .start(damaged.parts().uniqueIds().get());
   }
 
-  private void fillIfCommitsAreMarked(Copy copy) {
-    repair.checkCommitMarkers(
-        copy, () -> fill(copy, true, () -> makeFit(copy)), () -> makeFit(copy));
+  private void probe(Holder source, Copy copy) {
+    boolean mayDiffer = decisions().isWorthAnAttempt(source, copy);
+    calls.onWorker(
+        () -> mayDiffer || rewrite.patch().fits(range, copy),
+        mayFit -> {
+          if (mayFit) {
+            ended.accept(new WorthAnAttempt());
+          } else {
+            refuse(source);
+          }
+        });
   }
 
-  private void onUnfitting() {
-    note(unfitting);
-    askNext();
+  private void refuse(Holder source) {
+    refused.add(source);
+    walk.next();
+  }
+
+  private void onNoCopy() {
+    Set<Integer> unfitting = idsOf(refused);
+    Optional<Copy> gap = damaged.givenUp().flatMap(lost -> lost.replacement(range));
+    if (gap.isPresent() && decisions().mayLeaveGap(!unfitting.isEmpty())) {
+      ended.accept(purpose == Purpose.PROBE ? new WorthAnAttempt() : new Lost(gap.get()));
+    } else {
+      ended.accept(new NotFound(idsOf(walk.silent()), idsOf(walk.undamaged()), unfitting, guides));
+    }
+  }
+
+  /** Leaves out set-aside logs, which are no reason to wait, or to copy this replica again. */
+  private static Set<Integer> idsOf(Collection<Holder> sources) {
+    return sources.stream()
+        .filter(source -> !source.isSetAside())
+        .map(Holder::id)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -30,14 +30,14 @@ import java.util.stream.Stream;
  */
 final class CopySources {
   /** Stands for the bucket where a broker id is expected. */
-  private static final int BUCKET = -1;
+  static final int BUCKET = -1;
 
   /**
-   * A holder of copies.
+   * A source of copies.
    *
    * @param id of a broker, or {@link #BUCKET}
-   * @param isSetAside whether it is the broker's set-aside logs. These may have another history, so
-   *     only a copy that fits counts.
+   * @param isSetAside whether the source is the broker's set-aside logs, which may have another
+   *     history
    */
   record Holder(int id, boolean isSetAside) {
     boolean isBucket() {

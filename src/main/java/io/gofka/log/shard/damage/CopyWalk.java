@@ -8,13 +8,13 @@ import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.damage.CopySources.Holder;
 import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.SourceWalk;
 import io.gofka.platform.bus.Loop;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -77,7 +77,7 @@ final class CopyWalk {
     all.add(new OffsetRange(isAdjacent ? all.removeLast().startOffset() : startOffset, endOffset));
   }
 
-  /** Everything below it is read. */
+  /** The walk has read everything below this offset. */
   long offset() {
     return offset;
   }
@@ -123,7 +123,7 @@ final class CopyWalk {
       ended.accept(new Result(List.copyOf(lost), List.copyOf(copied), Optional.empty()));
     } else {
       offset = Math.max(offset, ranges.element().startOffset());
-      new Step().askNext();
+      new Step().start();
     }
   }
 
@@ -132,18 +132,23 @@ final class CopyWalk {
     private final CopyBatches request =
         new CopyBatches(
             partition.id(), offset, ranges.element().endOffset(), emptiesAborted.test(offset));
-    private final Iterator<Holder> remaining =
-        sources.of(partition, offset).stream()
-            .sorted(Comparator.comparing(source -> !source.equals(sources.own())))
-            .iterator();
+    private final SourceWalk<Holder> walk = new SourceWalk<>(this::ask, this::onNoCopy);
     private final List<Integer> uncertain = new ArrayList<>();
     private long lostEndOffset = request.endOffset();
 
-    void askNext() {
-      if (remaining.hasNext()) {
-        Holder source = remaining.next();
-        sources.ask(source, partition, request, copy -> whileValid(() -> onAnswer(source, copy)));
-      } else if (uncertain.isEmpty()) {
+    void start() {
+      walk.start(
+          sources.of(partition, offset).stream()
+              .sorted(Comparator.comparing(source -> !source.equals(sources.own())))
+              .toList());
+    }
+
+    private void ask(Holder source) {
+      sources.ask(source, partition, request, copy -> whileValid(() -> onAnswer(source, copy)));
+    }
+
+    private void onNoCopy() {
+      if (uncertain.isEmpty()) {
         append(lost, offset, lostEndOffset);
         offset = lostEndOffset;
         proceedSoon();
@@ -170,7 +175,7 @@ final class CopyWalk {
         return;
       }
       if (source.isSetAside()) {
-        askNext();
+        walk.next();
         return;
       }
       long firstOffset =
@@ -185,7 +190,7 @@ final class CopyWalk {
         uncertain.add(source.id());
       }
       lostEndOffset = Math.min(lostEndOffset, firstOffset);
-      askNext();
+      walk.next();
     }
 
     private boolean haveOwnHistory(List<RecordBatch> batches) {

@@ -1,9 +1,7 @@
 package io.gofka.log.shard.damage;
 
-import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.Segment;
-import io.gofka.log.shard.damage.CopySources.Holder;
 import io.gofka.log.shard.damage.SegmentRepair.Failed;
 import io.gofka.log.shard.damage.SegmentRepair.Interrupted;
 import io.gofka.log.shard.damage.SegmentRepair.Outcome;
@@ -17,21 +15,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Repairs a segment from a replica that has compacted further than this log. That replica's copy
- * may lack tombstones and markers that earlier records of this log still need. So the repair first
- * removes each earlier record that the other replica has removed.
+ * Repairs a segment by following one guide after the other. A guide's copy may lack tombstones and
+ * markers that earlier records of this log still need. So the repair first removes each earlier
+ * record that the guide has removed.
  *
- * <p>Like compaction, it replaces the segments from the first on, so a value goes before its
- * tombstone. It can stop or crash after any segment.
+ * <p>Like compaction, the repair replaces the segments in their order, so a value is removed before
+ * its tombstone. The repair can stop or crash after any segment.
  */
 final class GuidedRepair {
-  /** A replica in one state of its compaction. */
-  record Guide(Holder source, long segmentsHash) {
-    boolean hasGiven(Holder holder, Copy copy) {
-      return holder.equals(source) && copy.source().segmentsHash() == segmentsHash;
-    }
-  }
-
   private final Parts parts;
   private final ShardPartition partition;
   private final PartitionLog log;
@@ -69,7 +60,7 @@ final class GuidedRepair {
     }
   }
 
-  /** In a later turn, when the previous segment's repair has released the log. */
+  /** Waits for a later turn, when the previous segment's repair has released the log. */
   private void proceedSoon(Guide guide, long baseOffset) {
     parts.loop().soon(() -> partition.appends().whenNotWriting(() -> proceed(guide, baseOffset)));
   }

@@ -26,7 +26,7 @@ final class MarkerCheck {
   private final long baseOffset;
   private final AwaitedMarkers written;
   private final AwaitedMarkers earlier = new AwaitedMarkers();
-  // The earlier segments are read only once; this is how far.
+  // The earlier segments are read only once, and have been read up to this offset.
   private long earlierEndOffset;
   private Optional<CopyWalk> walk = Optional.empty();
   private boolean isCancelled;
@@ -55,8 +55,8 @@ final class MarkerCheck {
   }
 
   /**
-   * For compacted batches. Their records aren't aborted, because compaction and the copy's source
-   * remove aborted records.
+   * Checks a copy of compacted batches. Their records aren't aborted, because compaction and the
+   * copy's source remove aborted records.
    *
    * @param copy would continue the new segment
    * @param passed also gets false if earlier segments are damaged
@@ -65,7 +65,7 @@ final class MarkerCheck {
     afterEarlier(passed, () -> new Lookahead(copy, List.of(), log.highWatermark(), passed).start());
   }
 
-  /** The same for batches among which are records of aborted or open transactions. */
+  /** Like {@link #run}, for a copy that may have records of aborted or open transactions. */
   void runForCommitted(Copy copy, Consumer<Boolean> passed) {
     Runnable lookAhead =
         () -> {
@@ -76,7 +76,7 @@ final class MarkerCheck {
     afterEarlier(passed, () -> parts.aborts().load(partition, copy.startOffset(), lookAhead));
   }
 
-  /** Without aborted transactions that can't be loaded yet; then a later attempt passes. */
+  /** Leaves out aborted transactions that can't be loaded yet. The check then fails for now. */
   private List<Uncommitted> uncommittedIn(Copy copy) {
     List<Uncommitted> all = new ArrayList<>();
     if (log.reader().abortsToLoad(copy.startOffset(), copy.endOffset()).isEmpty()) {

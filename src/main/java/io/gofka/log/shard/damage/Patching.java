@@ -4,6 +4,7 @@ import io.gofka.common.OffsetRange;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.shard.damage.CopySources.Holder;
+import io.gofka.log.shard.work.SourceWalk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -11,14 +12,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
- * Asks the sources for one damaged range after the other, and has each copy written as a {@link
- * io.gofka.log.partition.SegmentPatch}. For one repair.
+ * Repairs a segment's other damaged ranges when one range has no copy. It asks the sources for one
+ * range after the other, and writes identical copies into the old segment with a {@link
+ * io.gofka.log.partition.SegmentPatch}.
  */
 final class Patching {
-  /** The next attempt continues after so many ranges without a copy: a failed read takes long. */
+  /**
+   * After so many ranges without a copy, the rest waits for the next attempt: a failed read is
+   * slow.
+   */
   private static final int MAX_UNCOPIED = 16;
 
   /**
@@ -26,31 +30,16 @@ final class Patching {
    */
   record Result(List<OffsetRange> repaired, long nextOffset) {}
 
-  /** Doesn't answer once the repair is interrupted. */
-  interface Asking {
-    void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered);
-  }
-
-  /** Doesn't answer once the repair is interrupted or has failed. */
-  interface Writing {
-    void write(OffsetRange range, Copy copy, Consumer<Boolean> isRepaired);
-  }
-
-  private final Function<OffsetRange, List<Holder>> sources;
-  private final Asking asking;
-  private final Writing writing;
+  private final DamagedSegment damaged;
+  private final RepairCalls calls;
   private final Consumer<Result> ended;
   private final List<OffsetRange> repaired = new ArrayList<>();
+  private Iterator<OffsetRange> ranges;
   private int uncopied;
 
-  Patching(
-      Function<OffsetRange, List<Holder>> sources,
-      Asking asking,
-      Writing writing,
-      Consumer<Result> ended) {
-    this.sources = sources;
-    this.asking = asking;
-    this.writing = writing;
+  Patching(DamagedSegment damaged, RepairCalls calls, Consumer<Result> ended) {
+    this.damaged = damaged;
+    this.calls = calls;
     this.ended = ended;
   }
 
@@ -58,57 +47,70 @@ final class Patching {
    * @param fromOffset earlier ranges are left to a later attempt
    */
   void start(List<OffsetRange> ascending, long fromOffset) {
-    proceed(ascending.stream().filter(range -> range.endOffset() > fromOffset).iterator());
+    ranges = ascending.stream().filter(range -> range.endOffset() > fromOffset).iterator();
+    proceed();
   }
 
-  private void proceed(Iterator<OffsetRange> ranges) {
+  private void proceed() {
     if (!ranges.hasNext() || uncopied == MAX_UNCOPIED) {
       ended.accept(new Result(repaired, ranges.hasNext() ? ranges.next().startOffset() : 0));
-      return;
+    } else {
+      new Patch(ranges.next()).start();
     }
-    OffsetRange range = ranges.next();
-    askNext(range, sources.apply(range).iterator(), () -> proceed(ranges));
   }
 
-  private void askNext(OffsetRange range, Iterator<Holder> remaining, Runnable done) {
-    if (!remaining.hasNext()) {
+  /** The search for one range. */
+  private final class Patch {
+    private final OffsetRange range;
+    private final SourceWalk<Holder> walk = new SourceWalk<>(this::ask, this::onNoCopy);
+
+    Patch(OffsetRange range) {
+      this.range = range;
+    }
+
+    void start() {
+      walk.start(calls.sourcesOf(range));
+    }
+
+    private void ask(Holder source) {
+      collect(source, range.startOffset(), Unpooled.buffer());
+    }
+
+    /** The index proves only a whole range, which may need several answers. */
+    private void collect(Holder source, long offset, ByteBuf batches) {
+      calls.ask(
+          source,
+          new OffsetRange(offset, range.endOffset()),
+          damaged.decisionsAt(offset, Optional.empty()).request(),
+          answer ->
+              answer
+                  .filter(copy -> copy.covers(offset))
+                  .ifPresentOrElse(copy -> onPart(source, copy, batches), walk::next));
+    }
+
+    private void onPart(Holder source, Copy part, ByteBuf batches) {
+      batches.writeBytes(part.batches().slice());
+      long end = part.endOffset();
+      if (end < range.endOffset() && batches.readableBytes() < CopyBatches.MAX_BYTES) {
+        collect(source, end, batches);
+      } else {
+        var all = new Copy(range.startOffset(), end, batches, part.leaderEpoch(), part.source());
+        calls.onWorker(() -> damaged.rewrite().patch().write(range, all), this::onWritten);
+      }
+    }
+
+    private void onWritten(boolean isRepaired) {
+      if (isRepaired) {
+        repaired.add(range);
+        proceed();
+      } else {
+        walk.next();
+      }
+    }
+
+    private void onNoCopy() {
       uncopied++;
-      done.run();
-      return;
+      proceed();
     }
-    Consumer<Boolean> onResult =
-        isRepaired -> {
-          if (isRepaired) {
-            repaired.add(range);
-            done.run();
-          } else {
-            askNext(range, remaining, done);
-          }
-        };
-    collect(remaining.next(), range, range.startOffset(), Unpooled.buffer(), onResult);
-  }
-
-  /** The index proves only a whole range, which may need several answers. */
-  private void collect(
-      Holder source, OffsetRange range, long offset, ByteBuf batches, Consumer<Boolean> onResult) {
-    asking.ask(
-        source,
-        new OffsetRange(offset, range.endOffset()),
-        answer -> {
-          if (answer.isEmpty() || !answer.get().covers(offset)) {
-            onResult.accept(false);
-            return;
-          }
-          Copy last = answer.get();
-          batches.writeBytes(last.batches().slice());
-          long end = last.endOffset();
-          if (end < range.endOffset() && batches.readableBytes() < CopyBatches.MAX_BYTES) {
-            collect(source, range, end, batches, onResult);
-          } else {
-            var all =
-                new Copy(range.startOffset(), end, batches, last.leaderEpoch(), last.source());
-            writing.write(range, all, onResult);
-          }
-        });
   }
 }

@@ -1,7 +1,6 @@
 package io.gofka.log.shard.damage;
 
 import io.gofka.common.OffsetRange;
-import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
 import io.gofka.log.partition.CopyRules;
@@ -11,9 +10,7 @@ import io.gofka.log.partition.SegmentRewrite.Filled;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.cleaning.SegmentHolds;
-import io.gofka.log.shard.cleaning.SegmentHolds.Hold;
-import io.gofka.log.shard.damage.CopySources.Holder;
-import io.gofka.log.shard.damage.GuidedRepair.Guide;
+import io.gofka.log.shard.damage.RepairDecisions.Request;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardAborts;
 import io.gofka.log.shard.work.ShardFailures;
@@ -29,18 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One attempt to repair one segment: controls the steps of its {@link SegmentRewrite}, and starts a
- * {@link CopySearch} for each damaged range. The segment is replaced only if all its damage is
+ * One attempt to repair one segment. It controls the steps of a {@link SegmentRewrite}, and starts
+ * a {@link CopySearch} for each damaged range. The segment is replaced only if all its damage is
  * repaired. Otherwise {@link Patching} repairs the other ranges in the old segment.
- *
- * <p>A copy that doesn't fit the {@link CopyRules} is made to fit, by a {@link CopyCompaction} or a
- * {@link GuidedRepair}.
  */
 final class SegmentRepair {
   /** How an attempt has ended. */
@@ -60,12 +52,12 @@ final class SegmentRepair {
   record Failed(Throwable cause) implements Outcome {}
 
   /**
-   * No source has a usable copy of the beginning of a range.
+   * No source has a copy that fits the beginning of a range.
    *
    * @param silent the sources that didn't answer
    * @param undamaged the sources that have answered, and know of no damage in their log
    * @param unfitting the sources that have the offsets, but with another history or compaction
-   * @param guides those of them with which a {@link GuidedRepair} may succeed
+   * @param guides the unfitting sources with which a {@link GuidedRepair} may succeed
    * @param patches what was repaired nevertheless
    */
   record Uncopied(
@@ -76,7 +68,7 @@ final class SegmentRepair {
       List<Guide> guides,
       Patching.Result patches)
       implements Outcome {
-    /** The same after the guides are tried, and the patches are noted. */
+    /** This outcome after all its guides have failed. Its patches are already reported. */
     Uncopied exhausted() {
       var noted = new Patching.Result(List.of(), patches.nextOffset());
       return new Uncopied(range, silent, undamaged, unfitting, List.of(), noted);
@@ -107,15 +99,14 @@ final class SegmentRepair {
   private final SegmentRewrite rewrite;
   private final CopyRules rules;
   private final Consumer<Outcome> ended;
-  private final Hold hold;
+  private final DamagedSegment damaged;
+  private final RepairCalls calls;
   private final Optional<GivenUp> givenUp;
   private final List<OffsetRange> gaps = new ArrayList<>();
-  private final MarkerCheck markers;
   private Purpose purpose = Purpose.REPAIR;
-  // The log has no record up to the rewrite's place that this replica lacks.
+  // Present while the new segment and all earlier segments have no record that the guide lacks.
   private Optional<Guide> guide = Optional.empty();
   private long patchOffset;
-  private boolean isAsking;
 
   static boolean mayBegin(Parts parts, ShardPartition partition) {
     return parts.holds.mayHold(partition)
@@ -136,11 +127,12 @@ final class SegmentRepair {
     this.log = partition.log();
     this.segment = segment;
     this.rewrite = log.compaction().rewrite(segment);
-    this.rules = new CopyRules(log);
-    this.markers = new MarkerCheck(parts, partition, segment.baseOffset(), rewrite.awaited());
+    this.rules = new CopyRules(log.compaction().firstDirtyOffset());
     this.givenUp = givenUp;
     this.ended = ended;
-    this.hold = parts.holds.hold(partition, () -> parts.loop.soon(this::stopAsking));
+    this.damaged = new DamagedSegment(parts, log, segment, rewrite, rules, givenUp);
+    var markers = new MarkerCheck(parts, partition, segment.baseOffset(), rewrite.awaited());
+    this.calls = new RepairCalls(parts, partition, markers, this::discard);
   }
 
   /**
@@ -152,45 +144,36 @@ final class SegmentRepair {
     patchOffset = nextPatchOffset;
     uncopied
         .filter(range -> range.endOffset() > log.logStartOffset())
-        .ifPresentOrElse(range -> search(range, true).start(), this::copyIntact);
+        .ifPresentOrElse(range -> search(range, CopySearch.Purpose.PROBE), this::copyIntact);
   }
 
-  /** All earlier segments are compacted like the guide. */
+  /** Repairs the segment. All earlier segments must have followed the guide. */
   void startGuided(Guide ahead) {
     purpose = Purpose.GUIDED_REPAIR;
     guide = Optional.of(ahead);
     copyIntact();
   }
 
-  /** The same for a segment without known damage. */
+  /** Lets a segment before the damage follow the guide, as all earlier segments have. */
   void startCompacting(Guide ahead) {
     purpose = Purpose.COMPACTION;
     guide = Optional.of(ahead);
     copyIntact();
   }
 
-  void copyIntact() {
+  private void copyIntact() {
     if (rewrite.isAtEnd() && purpose == Purpose.COMPACTION && !rules.hasRemovals()) {
       discard(new Repaired(rewrite.offsets(), List.of()));
     } else if (rewrite.isAtEnd()) {
-      onWorker(rewrite::complete, this::install);
+      calls.onWorker(rewrite::complete, this::install);
     } else if (guide.isPresent()) {
-      onWorker(rewrite::next, this::onNext);
+      calls.onWorker(rewrite::next, this::onNext);
     } else if (purpose == Purpose.COMPACTION) {
       discard(new Unguided());
     } else {
-      onWorker(
+      calls.onWorker(
           rewrite::copyIntact, damage -> damage.ifPresentOrElse(this::onDamage, this::copyIntact));
     }
-  }
-
-  private CopySearch search(OffsetRange range, boolean isProbe) {
-    var subject = new CopySearch.Subject(partition, log, segment, rewrite, rules, givenUp);
-    return new CopySearch(this, parts, subject, range, isProbe);
-  }
-
-  Optional<Guide> guide() {
-    return guide;
   }
 
   private void onNext(SegmentRewrite.Next next) {
@@ -198,27 +181,25 @@ final class SegmentRepair {
     if (!next.isIntact()) {
       onDamage(range);
     } else if (range.endOffset() <= log.logStartOffset()) {
-      onWorker(rewrite::copyNext, copied -> copyIntact());
+      calls.onWorker(rewrite::copyNext, copied -> copyIntact());
     } else {
-      askCommitted(guide.orElseThrow().source(), range, answer -> onGuideAnswer(range, answer));
+      calls.ask(
+          guide.orElseThrow().source(),
+          range,
+          Request.WITHOUT_ABORTED,
+          answer -> onGuideAnswer(range, answer));
     }
   }
 
   private void onGuideAnswer(OffsetRange range, Optional<Copy> answer) {
-    Guide ahead = guide.orElseThrow();
     long start = range.startOffset();
-    Optional<Copy> usable =
-        answer
-            .filter(copy -> copy.covers(Math.max(start, log.logStartOffset())))
-            .filter(copy -> ahead.hasGiven(ahead.source(), copy) && rules.hasSameHistory(copy))
-            // From there on, the guide's copies lack no tombstone.
-            .filter(copy -> CopyRules.expiredEndOffset(start, copy) > 0);
+    Optional<Copy> usable = answer.filter(damaged.decisionsAt(start, guide)::followsGuide);
     if (usable.isEmpty()) {
       guide = Optional.empty();
       copyIntact();
       return;
     }
-    onWorker(
+    calls.onWorker(
         () -> rewrite.copySurviving(usable.get()),
         hasRemoved -> {
           if (hasRemoved) {
@@ -234,10 +215,10 @@ final class SegmentRepair {
     if (end > log.logStartOffset() && purpose == Purpose.COMPACTION) {
       discard(new Interrupted()); // This damage is repaired first.
     } else if (end > log.logStartOffset()) {
-      search(range, false).start();
+      search(range, CopySearch.Purpose.TAKE);
     } else { // The records are deleted anyway.
       var nothing = new Copy(end, end, Unpooled.EMPTY_BUFFER, -1, Source.UNCOMPACTED);
-      onWorker(
+      calls.onWorker(
           () -> rewrite.fill(nothing, true),
           filled -> {
             if (filled == Filled.REFUSED) {
@@ -249,25 +230,34 @@ final class SegmentRepair {
     }
   }
 
-  void fill(
-      OffsetRange range, Holder source, Copy copy, Callable<Filled> filling, Runnable refused) {
-    onWorker(
-        filling,
-        filled -> {
-          if (filled == Filled.REFUSED) {
-            refused.run();
-            return;
-          }
-          if (filled == Filled.EQUIVALENT) {
-            rules.onTaken(range.startOffset(), copy);
-            noteCopiedGap(copy);
-          }
-          guide = guide.filter(ahead -> ahead.hasGiven(source, copy));
-          copyIntact();
-        });
+  private void search(OffsetRange range, CopySearch.Purpose why) {
+    new CopySearch(damaged, calls, guide, range, why, result -> onSearched(range, result)).start();
   }
 
-  /** In a compacted log, offsets that the source has given up look like compacted offsets. */
+  private void onSearched(OffsetRange range, CopySearch.Result result) {
+    if (result instanceof CopySearch.Taken taken) {
+      onTaken(range, taken);
+    } else if (result instanceof CopySearch.Lost lost) {
+      leaveGap(lost.gap());
+    } else if (result instanceof CopySearch.NotFound notFound) {
+      patchOtherRanges(range, notFound);
+    } else { // The probe has passed.
+      copyIntact();
+    }
+  }
+
+  private void onTaken(OffsetRange range, CopySearch.Taken taken) {
+    if (taken.filled() == Filled.EQUIVALENT) {
+      rules.onTaken(range.startOffset(), taken.copy());
+      noteCopiedGap(taken.copy());
+    }
+    guide = guide.filter(ahead -> ahead.hasGiven(taken.source(), taken.copy()));
+    copyIntact();
+  }
+
+  /**
+   * Notes offsets that the source has given up. A compacted log can't tell them from compaction.
+   */
   private void noteCopiedGap(Copy copy) {
     long start = Math.max(copy.startOffset(), log.logStartOffset());
     if (givenUp.isEmpty() && !log.config().compact() && start < copy.endOffset()) {
@@ -279,9 +269,9 @@ final class SegmentRepair {
     }
   }
 
-  void leaveGap(Copy gap) {
+  private void leaveGap(Copy gap) {
     guide = Optional.empty();
-    onWorker(
+    calls.onWorker(
         () -> {
           rewrite.keepDamagedBytes();
           if (rewrite.fill(gap, true) == Filled.REFUSED) {
@@ -297,11 +287,11 @@ final class SegmentRepair {
         });
   }
 
-  /** Ends the attempt, which has no copy of the range. */
-  void patchOtherRanges(OffsetRange range, Function<Patching.Result, Uncopied> outcome) {
+  /** Ends the attempt, because no copy of this range fits. */
+  private void patchOtherRanges(OffsetRange range, CopySearch.NotFound search) {
     List<OffsetRange> others =
         log.damage().ranges().stream()
-            .filter(each -> purpose == Purpose.REPAIR) // A guided repair follows the patches.
+            .filter(each -> purpose == Purpose.REPAIR) // A guided repair comes after the patches.
             .filter(each -> each.countBetween(segment.baseOffset(), segment.endOffset()) > 0)
             .filter(each -> !each.contains(range.startOffset()))
             .map(
@@ -310,22 +300,17 @@ final class SegmentRepair {
                         Math.max(each.startOffset(), segment.baseOffset()),
                         Math.min(each.endOffset(), segment.endOffset())))
             .toList();
-    new Patching(
-            each -> parts.sources.of(partition, each.startOffset()),
-            this::ask,
-            (each, copy, done) -> onWorker(() -> rewrite.patch().write(each, copy), done),
-            patches -> discard(outcome.apply(patches)))
-        .start(others, patchOffset);
-  }
-
-  void checkMarkers(Copy copy, Runnable passed, Runnable failed) {
-    isAsking = true;
-    markers.run(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
-  }
-
-  void checkCommitMarkers(Copy copy, Runnable passed, Runnable failed) {
-    isAsking = true;
-    markers.runForCommitted(copy, hasPassed -> whenAnswered(hasPassed ? passed : failed));
+    Consumer<Patching.Result> patched =
+        patches ->
+            discard(
+                new Uncopied(
+                    range,
+                    search.silent(),
+                    search.undamaged(),
+                    search.unfitting(),
+                    search.guides(),
+                    patches));
+    new Patching(damaged, calls, patched).start(others, patchOffset);
   }
 
   private void install(Indexed indexed) {
@@ -356,87 +341,6 @@ final class SegmentRepair {
         });
   }
 
-  <T> void onWorker(Callable<T> step, Consumer<T> done) {
-    parts.loop.work(
-        ShardPools.REPAIR,
-        step,
-        result -> {
-          if (hold.mustEnd()) {
-            discard(new Interrupted());
-          } else {
-            done.accept(result);
-          }
-        },
-        failure -> discard(hold.mustEnd() ? new Interrupted() : new Failed(failure)));
-  }
-
-  void ask(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
-    if (isCompacted(range) || guide.isPresent()) {
-      askCommitted(source, range, answered);
-    } else if (mayHaveGaps(range)) {
-      new CopyBesideGaps(log, stepsWith(source), range, answered).start();
-    } else {
-      ask(source, range, false, answered);
-    }
-  }
-
-  private CopyBesideGaps.Steps stepsWith(Holder source) {
-    return new CopyBesideGaps.Steps() {
-      @Override
-      public void ask(
-          OffsetRange range, boolean emptiesAborted, Consumer<Optional<Copy>> answered) {
-        SegmentRepair.this.ask(source, range, emptiesAborted, answered);
-      }
-
-      @Override
-      public void loadAborted(long offset, Runnable then) {
-        isAsking = true;
-        parts.aborts.load(partition, offset, () -> whenAnswered(then));
-      }
-    };
-  }
-
-  void askCommitted(Holder source, OffsetRange range, Consumer<Optional<Copy>> answered) {
-    ask(source, range, true, answered);
-  }
-
-  private void ask(
-      Holder source, OffsetRange range, boolean emptiesAborted, Consumer<Optional<Copy>> answered) {
-    isAsking = true;
-    var request =
-        new CopyBatches(partition.id(), range.startOffset(), range.endOffset(), emptiesAborted);
-    parts.sources.ask(
-        source, partition, request, answer -> whenAnswered(() -> answered.accept(answer)));
-  }
-
-  boolean mayHaveGaps(OffsetRange range) {
-    return isCompacted(range)
-        || (log.compaction().mayHaveChanged(segment)
-            && log.compaction().removals().givenUpEndOffset() > range.startOffset());
-  }
-
-  private boolean isCompacted(OffsetRange range) {
-    return log.compaction().mayHaveChanged(segment)
-        && log.compaction().removals().replacingEndOffset() > range.startOffset();
-  }
-
-  private void whenAnswered(Runnable action) {
-    if (hold.mustEnd()) {
-      stopAsking();
-    } else if (isAsking) {
-      isAsking = false;
-      action.run();
-    }
-  }
-
-  /** A truncation or the stop must not wait for a source. */
-  private void stopAsking() {
-    if (isAsking) {
-      isAsking = false;
-      discard(new Interrupted());
-    }
-  }
-
   /** The next start removes a file that can't be removed now. */
   private void discard(Outcome outcome) {
     parts.loop.work(
@@ -450,9 +354,9 @@ final class SegmentRepair {
   }
 
   private void end(Outcome outcome) {
-    markers.cancel();
+    calls.cancel();
     rewrite.close();
     ended.accept(outcome);
-    parts.holds.release(hold);
+    calls.release();
   }
 }

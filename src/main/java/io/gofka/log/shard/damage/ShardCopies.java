@@ -6,6 +6,7 @@ import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
 import io.gofka.log.message.CopyBatches.Source;
 import io.gofka.log.partition.CopyRules;
+import io.gofka.log.partition.CopyRules.LogFacts;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
@@ -111,7 +112,7 @@ public final class ShardCopies {
         .partition(request.partition())
         .filter(partition -> copy.batches().isReadable() && isReadable(partition))
         .map(ShardPartition::log)
-        .filter(log -> new CopyRules(log).hasSameHistory(copy));
+        .filter(log -> CopyRules.hasSameHistory(LogFacts.of(log), copy));
   }
 
   void copy(CopyBatches request, int maxBytes, Consumer<Copy> reply) {
@@ -196,7 +197,10 @@ public final class ShardCopies {
         refuse);
   }
 
-  /** Empty if they couldn't be loaded, as when an index and earlier batches are damaged. */
+  /**
+   * Empty if the aborted transactions couldn't be loaded, as when an index and earlier batches are
+   * damaged.
+   */
   private static Optional<List<AbortedTransaction>> abortedIn(
       PartitionLog log, long start, long end) {
     return log.reader().abortsToLoad(start, end).isEmpty()
@@ -205,8 +209,9 @@ public final class ShardCopies {
   }
 
   /**
-   * The outcome of each transaction below it is known. The high watermark is no limit: a restarted
-   * replica lacks it until it follows again, which may have to wait for the asking leader's repair.
+   * The outcome of each transaction below this offset is known. The high watermark is no limit: a
+   * restarted replica lacks the high watermark until it follows again, which may have to wait for
+   * the asking leader's repair.
    */
   private static long decidedEndOffset(PartitionLog log) {
     long unstable = log.producers().firstUnstableOffset().orElse(Long.MAX_VALUE);
@@ -236,7 +241,7 @@ public final class ShardCopies {
     private final SegmentCheck check;
     private final DiskFile file;
     private final OffsetRange offsets;
-    // If they are unknown, the copy ends before the first transactional record.
+    // If the aborted transactions are unknown, the copy ends before the first transactional record.
     private final Optional<List<AbortedTransaction>> aborted;
     private final int maxBytes;
     private final ByteBuf batches = Unpooled.buffer();

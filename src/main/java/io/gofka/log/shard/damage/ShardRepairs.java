@@ -48,12 +48,13 @@ final class ShardRepairs {
   private static final class Plan {
     private final ShardPartition partition;
     private final Backoff backoff = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
-    // Both by the base offset of the segment. A segment without a problem awaits its attempt.
+    // The key of both maps is a segment's base offset.
+    // A segment without a problem awaits its attempt.
     private final Map<Long, Lack> lacks = new HashMap<>();
     private final Map<Long, String> problems = new HashMap<>();
     private Optional<GivenUp> givenUp = Optional.empty();
     private Optional<String> whyNotGivenUp = Optional.empty();
-    // Its turn comes when no other damage is left.
+    // This segment is repaired when no other damage is left.
     private Optional<Segment> withDeletedDamage = Optional.empty();
     // Whether something has changed since the last attempt began.
     private boolean isOutdated;
@@ -67,7 +68,7 @@ final class ShardRepairs {
     }
   }
 
-  /** How a segment's last repair has lacked a copy, and since when a copy is lacking. */
+  /** Why a segment's last repair has found no copy, and since when its repairs have found none. */
   private record Lack(Uncopied uncopied, long sinceMs) {}
 
   private final PartitionTable table;
@@ -349,7 +350,7 @@ final class ShardRepairs {
       return;
     }
     PartitionImage state = partition.image();
-    // In the order in which they would take over from a leader.
+    // The other in-sync replicas, in the order in which they would take over from a leader.
     List<Integer> others =
         state.replicas().stream()
             .filter(id -> id != table.brokerId() && state.isr().contains(id))

@@ -12,11 +12,15 @@ import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
+import io.gofka.log.shard.work.SourceWalk;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.bus.ToBroker;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,9 +89,9 @@ public final class ShardPatches {
     private final ShardPartition partition;
     private final DamagedPlace place;
     private final List<Integer> replicas;
-    private final Set<Integer> silent = new HashSet<>();
-    private final Set<Integer> undamaged = new HashSet<>();
+    private final SourceWalk<Integer> walk = new SourceWalk<>(this::ask, this::beginWithNext);
     private UnopenedPatch patch;
+    // The index of the replica that has begun the patch.
     private int first;
 
     Attempt(ShardPartition partition, DamagedPlace place) {
@@ -103,51 +107,43 @@ public final class ShardPatches {
       }
       first = replica;
       patch = new UnopenedPatch(partition.directory().disk(), place, lastLeadersEpoch(partition));
-      ask(0);
+      askForNextBatch();
     }
 
-    /**
-     * @param asked how many replicas lack the next batch
-     */
-    private void ask(int asked) {
-      if (asked == replicas.size()) {
-        beginWith(first + 1);
-        return;
-      }
-      int source = replicas.get((first + asked) % replicas.size());
+    private void beginWithNext() {
+      beginWith(first + 1);
+    }
+
+    private void askForNextBatch() {
+      List<Integer> fromFirst = new ArrayList<>(replicas);
+      Collections.rotate(fromFirst, -first);
+      walk.start(fromFirst);
+    }
+
+    private void ask(int source) {
       var request = CopyBatches.from(partition.id(), patch.nextOffset());
-      Consumer<Copy> answered = whileWanted(copy -> onCopy(source, copy, asked));
-      Consumer<Throwable> failed =
-          whileWanted(
-              unreachable -> {
-                silent.add(source);
-                ask(asked + 1);
-              });
-      if (silent.contains(source)) {
-        ask(asked + 1);
-      } else if (source == table.brokerId()) {
+      Consumer<Optional<Copy>> answered =
+          whileWanted(answer -> walk.onAnswer(answer, copy -> onCopy(source, copy)));
+      if (source == table.brokerId()) {
         var disk = partition.directory().disk();
         work.inOrder(
-            () -> UnopenedCopy.from(disk, place.partition(), request.startOffset()),
+            () -> Optional.of(UnopenedCopy.from(disk, place.partition(), request.startOffset())),
             answered,
-            whileWanted(unreadable -> ask(asked + 1)));
+            whileWanted(unreadable -> walk.next()));
       } else {
         loop.ask(
             LogAddresses.LOG_COPY_BATCHES.elsewhere(),
             new ToBroker<>(source, request),
-            answered,
-            failed);
+            copy -> answered.accept(Optional.of(copy)),
+            unreachable -> answered.accept(Optional.empty()));
       }
     }
 
-    private void onCopy(int source, Copy copy, int asked) {
-      if (!copy.source().isDamaged()) {
-        undamaged.add(source);
-      }
+    private void onCopy(int source, Copy copy) {
       boolean hadAllRecords = partition.image().hadAllRecords(source);
       work.inOrder(
           () -> patch.add(copy, hadAllRecords),
-          whileWanted(progress -> onProgress(progress, asked)),
+          whileWanted(this::onProgress),
           whileWanted(
               failure -> {
                 LOG.debug("{}: the patch has failed", partition.id(), failure);
@@ -155,11 +151,11 @@ public final class ShardPatches {
               }));
     }
 
-    private void onProgress(Progress progress, int asked) {
+    private void onProgress(Progress progress) {
       switch (progress) {
-        case NONE -> ask(asked + 1);
-        case NEEDS_MORE -> ask(0);
-        case UNFITTING -> beginWith(first + 1);
+        case NONE -> walk.next();
+        case NEEDS_MORE -> askForNextBatch();
+        case UNFITTING -> beginWithNext();
         case WRITTEN -> {
           patching.remove(partition);
           waiting.forget(partition);
@@ -172,14 +168,17 @@ public final class ShardPatches {
       }
     }
 
-    /** A damaged leader and a silent replica together may have a copy later. */
+    /**
+     * Sets the log aside if another broker leads. The log waits if that leader is damaged too and a
+     * replica is silent, because the two may have a copy later.
+     */
     private void onNoCopy() {
       patching.remove(partition);
-      waiting.onNoCopy(partition, silent);
+      waiting.onNoCopy(partition, walk.silent());
       PartitionImage state = partition.image();
       if (state.hasLeader()
           && state.leader() != table.brokerId()
-          && (undamaged.contains(state.leader()) || silent.isEmpty())) {
+          && (walk.undamaged().contains(state.leader()) || walk.silent().isEmpty())) {
         failures.onOpeningFailed(
             partition,
             new LogCorruptException(

@@ -4,6 +4,6 @@
  * <p>{@link ShardWork} runs the work on the threads of {@link ShardPools}. {@link ShardFailures}
  * decides what a failure means for its partition. {@link TransferThrottles} limits the rate of
  * replication, moves and uploads. {@link ShardAborts} loads aborted transactions for reads and
- * uploads.
+ * uploads. {@link SourceWalk} leads a repair from one source of copies to the next.
  */
 package io.gofka.log.shard.work;

@@ -301,6 +301,32 @@ final class CopyHistory {
         || (running.size() == state().replicas().size() && !haveBranches(running));
   }
 
+  boolean isKeptBy(SimulatedBroker broker) {
+    return keepers.contains(broker);
+  }
+
+  /** Whether the other replicas have one branch, which has all of this broker's batches. */
+  boolean othersCover(SimulatedBroker away) {
+    return !haveBranches(brokers(state().replicas()))
+        && changed.isEmpty()
+        && logsBesides(away).stream().anyMatch(other -> other.containsAll(log(away)));
+  }
+
+  /** Whether only this broker has a committed batch. */
+  boolean hasLastCopyOn(SimulatedBroker away) {
+    List<List<Batch>> others = logsBesides(away);
+    return log(away).stream()
+        .filter(this::isServed)
+        .anyMatch(batch -> others.stream().noneMatch(other -> other.contains(batch)));
+  }
+
+  private List<List<Batch>> logsBesides(SimulatedBroker away) {
+    return brokers(state().replicas()).stream()
+        .filter(each -> each != away)
+        .map(this::log)
+        .toList();
+  }
+
   /** False after a change of files, since the cluster may then count on a former keeper. */
   boolean allKeepersRun() {
     return changed.isEmpty() && !keepers.isEmpty() && keepers.stream().allMatch(this::isOpenOn);

@@ -23,6 +23,7 @@ public enum Hunter implements LongConsumer {
   FORMATION,
   REPLICATION,
   LAST_COPY,
+  REPAIR_DAY,
   COMPACTION,
   DAMAGE,
   SCHEMAS,
@@ -46,6 +47,7 @@ public enum Hunter implements LongConsumer {
       case FORMATION -> FormationMutants.all();
       case REPLICATION -> ReplicationMutants.all();
       case LAST_COPY -> LastCopyMutants.all();
+      case REPAIR_DAY -> LastCopyMutants.REPAIR_DAY;
       case COMPACTION -> CompactionMutants.all();
       case DAMAGE -> DamageMutants.all();
       case SCHEMAS -> SchemaMutants.all();
@@ -80,6 +82,7 @@ public enum Hunter implements LongConsumer {
         ReplicationSimulation.run(seed, false).check();
       }
       case LAST_COPY -> LastCopySimulation.run(seed, false).check();
+      case REPAIR_DAY -> LastCopySimulation.runRepairDay(seed, false).check();
       case COMPACTION -> CompactionSimulation.run(seed, false).check();
       case DAMAGE -> DamageSimulation.run(seed, false).check();
       case SCHEMAS -> SchemaSimulation.run(seed, false).check();

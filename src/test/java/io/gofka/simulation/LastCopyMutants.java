@@ -8,6 +8,31 @@ final class LastCopyMutants {
   private static final String CHECK = "log/report/StartCheck.java";
   private static final String ASIDE = "log/aside/SetAsideRules.java";
 
+  /** Found by {@link LastCopySimulation#runRepairDay}. */
+  static final List<Mutant> REPAIR_DAY =
+      List.of(
+          new Mutant(
+              "repair day: a stopped broker is always awaited",
+              ELECTION,
+              ".filter(chosen::covers)",
+              ".filter(end -> false)"),
+          new Mutant(
+              "repair day: a stopped broker is never awaited",
+              ELECTION,
+              ".filter(chosen::covers)",
+              ""),
+          new Mutant(
+              "repair day: the log ends outlive the next start",
+              "metadata/record/ImageUpdate.java",
+              "put(ToImage.broker(broker, index));",
+              "var next = ToImage.broker(broker, index);"
+                  + " put(known == null ? next : next.with(next.fenced(), next.inControlledShutdown(), known.logEnds()));"),
+          new Mutant(
+              "repair day: a stop reports no log",
+              "log/shard/replication/ShardReports.java",
+              "if (log.endOffset() != 0) {",
+              "if (log.endOffset() < 0) {"));
+
   private LastCopyMutants() {}
 
   static List<Mutant> all() {

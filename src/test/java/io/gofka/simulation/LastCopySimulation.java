@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,9 @@ import java.util.function.Supplier;
  *   <li>all brokers run, the operator removes damaged replicas that block an election, and all
  *       replicas get in sync.
  * </ol>
+ *
+ * <p>{@link #runRepairDay} has other rounds: one broker is stopped, and the others lose their
+ * power.
  */
 public final class LastCopySimulation {
   private static final long MAX_EVENTS = 3_000_000;
@@ -31,6 +35,9 @@ public final class LastCopySimulation {
 
   /** Longer than the controller waits for a replica that was out of sync. */
   private static final int LONG_WAIT_SESSIONS = 70;
+
+  /** Enough for an election that awaits nobody, and less than the controller's brief wait. */
+  private static final int ELECTION_SESSIONS = 4;
 
   private enum Outage {
     KILL,
@@ -61,10 +68,18 @@ public final class LastCopySimulation {
   }
 
   static Result run(long seed, boolean tracing) {
+    return run(seed, tracing, LastCopySimulation::round);
+  }
+
+  static Result runRepairDay(long seed, boolean tracing) {
+    return run(seed, tracing, LastCopySimulation::repairDay);
+  }
+
+  private static Result run(long seed, boolean tracing, Consumer<LastCopySimulation> round) {
     var simulation = new LastCopySimulation(seed, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
-      simulation.run();
+      simulation.run(() -> round.accept(simulation));
     } catch (Violation found) {
       violation = Optional.of(found);
     } catch (RuntimeException thrown) {
@@ -77,7 +92,7 @@ public final class LastCopySimulation {
         simulation.world.lastTrace());
   }
 
-  private void run() {
+  private void run(Runnable round) {
     cluster.network().changeTo(Network.Weather.fine());
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();
@@ -86,7 +101,7 @@ public final class LastCopySimulation {
     await("the topic is created", workload::missing);
     isSettled = true;
     for (long left = world.between(1, 4); left > 0; left--) {
-      round();
+      round.run();
       if (left == 1 || world.chance(0.7)) {
         settle();
       }
@@ -143,6 +158,64 @@ public final class LastCopySimulation {
     nemesis.stop();
     liveness.healAll();
     away.ifPresent(broker -> goOnWithout(broker, othersSuffice));
+  }
+
+  /** The stopped broker is awaited if, and only if, it has what the other brokers have lost. */
+  private void repairDay() {
+    if (!isSettled) {
+      settle();
+    }
+    isSettled = false;
+    workload.startWriting();
+    passUpTo(3);
+    SimulatedBroker away = world.oneOf(brokers);
+    List<SimulatedBroker> others = brokers.stream().filter(each -> each != away).toList();
+    world.trace("=== " + away.name() + " stops for a repair");
+    stop(away);
+    boolean endsCleanly = world.chance(0.7);
+    if (!endsCleanly) {
+      away.switchOn();
+      awaitRunningBrokers();
+      passUpTo(3);
+      away.keepOff();
+      workload.crash(away);
+      awaitRunningBrokers();
+    }
+    passUpTo(world.between(0, 4));
+    List<CopyHistory> leftBehind =
+        workload.histories().stream().filter(history -> !history.isKeptBy(away)).toList();
+    others.forEach(SimulatedBroker::keepOff);
+    for (SimulatedBroker broker : others) {
+      if (world.chance(0.3)) {
+        workload.losePowerAfterWriteBack(broker);
+      } else {
+        workload.losePower(broker);
+      }
+    }
+    workload.restartControllers();
+    List<CopyHistory> covered =
+        leftBehind.stream().filter(history -> history.othersCover(away)).toList();
+    List<CopyHistory> lastCopies =
+        leftBehind.stream().filter(history -> history.hasLastCopyOn(away)).toList();
+    others.forEach(SimulatedBroker::switchOn);
+    awaitRunningBrokers();
+    workload.passSessions(ELECTION_SESSIONS);
+    for (CopyHistory history : workload.histories()) {
+      boolean hasLeader = history.state().hasLeader();
+      String what = history.partition() + " is " + history.state();
+      if (endsCleanly && covered.contains(history)) {
+        workload.count(Situation.SERVED_WITHOUT_A_BROKER);
+        if (!hasLeader) {
+          throw new Violation("a stopped replica that has nothing more isn't awaited", what);
+        }
+      } else if (lastCopies.contains(history)) {
+        workload.count(Situation.BROKER_AWAITED);
+        if (hasLeader) {
+          throw new Violation("an absent replica with a last copy is awaited", what);
+        }
+      }
+    }
+    away.switchOn();
   }
 
   private void startRandomFaults(Nemesis nemesis) {

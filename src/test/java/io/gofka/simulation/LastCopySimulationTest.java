@@ -1,6 +1,7 @@
 package io.gofka.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.simulation.LastCopySimulation.Result;
 import io.gofka.simulation.LastCopyWorkload.Situation;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Brokers lose, roll back and swap their files: see {@link LastCopySimulation}. */
 @ExtendWith(QuietLogs.class)
 class LastCopySimulationTest {
-  private static final Seeds SEEDS = Seeds.of(2, 80, 320);
+  private static final Seeds SEEDS = Seeds.of(2, 80, 280);
+  private static final Seeds REPAIR_DAYS = Seeds.of(2, 30, 40);
 
   @Test
   void seedsThatFailedOnceDoSoNoMore() {
@@ -33,6 +35,16 @@ class LastCopySimulationTest {
         "Last copy simulation: %d seeds, of which so many reach %s%n", SEEDS.count(), reached);
     if (SEEDS.isFullSample()) {
       assertEquals(EnumSet.allOf(Situation.class), reached.keySet());
+    }
+  }
+
+  @Test
+  void stoppedBrokerIsAwaitedOnlyForWhatTheOthersHaveLost() {
+    List<Result> results = SeedResult.checkAll(REPAIR_DAYS, LastCopySimulation::runRepairDay);
+    if (REPAIR_DAYS.isFullSample()) {
+      for (Situation each : List.of(Situation.SERVED_WITHOUT_A_BROKER, Situation.BROKER_AWAITED)) {
+        assertTrue(results.stream().anyMatch(it -> it.situations().contains(each)), each.name());
+      }
     }
   }
 

@@ -307,6 +307,13 @@ final class LastCopyWorkload extends ReplicationWorkload {
     }
   }
 
+  /** The kernel has written everything, which the broker can't know. */
+  void losePowerAfterWriteBack(SimulatedBroker broker) {
+    crash(broker);
+    broker.machine().reboot();
+    histories.forEach(history -> history.onUnsyncedWritesLost(broker));
+  }
+
   @Override
   void loseDisk(SimulatedBroker broker) {
     changes.strike(broker);

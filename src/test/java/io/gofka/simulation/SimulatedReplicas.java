@@ -49,6 +49,7 @@ final class SimulatedReplicas {
   private final Optional<SimulatedTier> tier;
   private final Deque<OrderedTask> orderedWork = new ArrayDeque<>();
   private boolean dead;
+  private FailedReplicasVerticle reports;
   private boolean started;
 
   SimulatedReplicas(ReplicationWorkload workload, SimulatedBroker broker, MemoryDisk disk) {
@@ -93,10 +94,8 @@ final class SimulatedReplicas {
         .services()
         .loop()
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
-    broker
-        .services()
-        .loop()
-        .start(new FailedReplicasVerticle(bus, brokerId, broker.incarnationId()));
+    reports = new FailedReplicasVerticle(bus, brokerId, broker.incarnationId());
+    broker.services().loop().start(reports);
     passOn(ReplicaAddresses.FIND_LEADER_EPOCHS);
     passOn(LogAddresses.LOG_COPY_BATCHES);
     bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(0), this::toLeader);
@@ -168,7 +167,7 @@ final class SimulatedReplicas {
   /** Takes no more requests, and syncs and closes the logs. */
   Future<?> stop() {
     started = false;
-    return shard.verticle().stop();
+    return shard.verticle().stop().eventually(reports::stop);
   }
 
   /** The process has died: nothing that it has begun comes to an end. */

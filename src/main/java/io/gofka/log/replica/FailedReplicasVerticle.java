@@ -3,6 +3,8 @@ package io.gofka.log.replica;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.report.ShardStopped;
+import io.gofka.log.report.StopReport;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
@@ -25,7 +27,7 @@ import org.slf4j.Logger;
  * Reports replicas whose disk has failed to the active controller, so that other brokers lead their
  * partitions and no leader waits for them. Repeats the report as long as such a replica is in an
  * ISR and another broker is in that ISR too, or in the ELR. It also forwards the shards' reports
- * for elections, so it starts before the shards.
+ * for elections, so it starts before the shards, and stops after them.
  */
 public final class FailedReplicasVerticle extends ImageVerticle {
   private static final Logger LOG = Loggers.of(FailedReplicasVerticle.class);
@@ -40,6 +42,8 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   private final long retryMs;
   private final SortedMap<Integer, List<TopicIdPartition>> unusable = new TreeMap<>();
   private boolean pausing;
+  private Optional<StopReport> stopReport = Optional.empty();
+  private Future<?> stopReported = Future.succeededFuture();
 
   /**
    * @param incarnationId under which this process is registered
@@ -60,7 +64,38 @@ public final class FailedReplicasVerticle extends ImageVerticle {
     return followMetadata()
         .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable))
         .compose(listening -> handlers.listen(ReplicaAddresses.REPLICA_HANDS_OVER, this::handOver))
+        .compose(listening -> handlers.listen(ReplicaAddresses.SHARD_STOPPED, this::onShardStopped))
         .compose(listening -> handlers.serve(ReplicaAddresses.REPLICA_REPORT, this::forward));
+  }
+
+  @Override
+  public Future<?> stop() {
+    return super.stop().compose(stopped -> stopReported);
+  }
+
+  private void onShardStopped(ShardStopped shard) {
+    stopReport = Optional.of(stopReport.orElseGet(StopReport::new));
+    stopReport.get().add(shard);
+    maybeReportStop();
+  }
+
+  /** A broker that is still active has had no controlled shutdown, so no controller may answer. */
+  private void maybeReportStop() {
+    if (stopReport.isPresent() && !image().isActive(brokerId)) {
+      stopReport.get().take().ifPresent(this::reportStop);
+    }
+  }
+
+  private void reportStop(ReportReplicasCommand report) {
+    stopReported =
+        forward(report)
+            .onFailure(
+                cause ->
+                    LOG.info(
+                        "The controller hasn't stored where the logs of broker {} end, so elections after a power failure may wait for this broker: {}",
+                        brokerId,
+                        cause.getMessage()))
+            .otherwiseEmpty();
   }
 
   private Future<Void> forward(ReportReplicasCommand report) {
@@ -68,6 +103,7 @@ public final class FailedReplicasVerticle extends ImageVerticle {
         new ReportReplicasCommand()
             .brokerId(brokerId)
             .incarnationId(incarnationId)
+            .stops(report.stops())
             .losses(report.losses())
             .logs(report.logs());
     return ForwardingVerticle.ask(
@@ -79,6 +115,7 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   @Override
   protected void onImage(ClusterImage next) {
     maybeTell();
+    maybeReportStop();
   }
 
   private void onUnusable(ReplicasUnusable told) {

@@ -3,6 +3,7 @@ package io.gofka.log.replica;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.SampleLeaderships;
+import io.gofka.log.report.ShardStopped;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import io.gofka.protocol.message.ReportReplicasCommand;
@@ -99,6 +100,10 @@ public final class ReplicaAddresses {
    */
   public static final Address<ReportReplicasCommand, Void> REPLICA_REPORT =
       new Address<>("replica.report");
+
+  /** Announced by each LogShardVerticle of a cluster's broker, before it closes its logs. */
+  public static final Announcement<ShardStopped> SHARD_STOPPED =
+      new Announcement<>("replica.shard-stopped");
 
   private ReplicaAddresses() {}
 }

@@ -7,6 +7,8 @@
  * controller, and then renews the files. Only then does it follow leaders, and the broker gets
  * unfenced. So a crash in between repeats the check.
  *
+ * <p>A broker that stops sends a {@link StopReport} with the ends of its logs.
+ *
  * <p>{@code metadata/election} describes the elections. A single node has none of this: its files
  * tell only a {@link LastRun} whether the machine has restarted.
  */

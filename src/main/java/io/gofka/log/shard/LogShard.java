@@ -451,6 +451,7 @@ public final class LogShard {
   }
 
   private void close(Runnable stopped) {
+    reports.announceEnds();
     watermarks.store();
     closing.closeAll(
         () -> {

@@ -220,7 +220,8 @@ public final class BrokerRegistration implements Steps<Registration> {
                 sameProcess && known.inControlledShutdown(),
                 command.logDirs(),
                 new TreeMap<>(command.features()),
-                Optional.ofNullable(known).flatMap(BrokerImage::lastServed))));
+                Optional.ofNullable(known).flatMap(BrokerImage::lastServed),
+                Optional.empty())));
     return Step.last(
         records, new Registration(id, image.clusterId(), keepsEpoch ? known.epoch() : index));
   }

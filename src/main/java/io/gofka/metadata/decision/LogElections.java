@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.election.LogElection;
 import io.gofka.metadata.election.LogElection.Elected;
@@ -11,6 +12,7 @@ import io.gofka.metadata.election.LogReports;
 import io.gofka.metadata.election.ReportedLog;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.LogEnds;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
@@ -26,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntPredicate;
 
@@ -88,6 +92,11 @@ public final class LogElections {
                     new ApiException(
                         ErrorCode.STALE_BROKER_EPOCH,
                         "this process is not registered as broker " + command.brokerId()));
+    if (command.stops()) {
+      return new Decision<>(
+          List.of(ToRecord.logEnds(broker, endsOf(command.logs()))),
+          new Results(List.of(), Optional.empty()));
+    }
     Map<TopicIdPartition, PartitionImage> changed = new LinkedHashMap<>();
     for (ReplicaLoss loss : command.losses()) {
       topicOf(image, loss.topicId(), loss.partition())
@@ -119,6 +128,17 @@ public final class LogElections {
           }
         });
     return new Decision<>(records, new Results(elected, bugs.stream().findFirst()));
+  }
+
+  private static LogEnds endsOf(List<ReplicaLogReport> logs) {
+    SortedMap<UUID, SortedMap<Integer, OffsetAndEpoch>> ends = new TreeMap<>();
+    for (ReplicaLogReport log : logs) {
+      int lastEpoch =
+          log.epochs().isEmpty() ? -1 : log.epochs().get(log.epochs().size() - 1).leaderEpoch();
+      ends.computeIfAbsent(log.topicId(), topic -> new TreeMap<>())
+          .put(log.partition(), new OffsetAndEpoch(log.endOffset(), lastEpoch));
+    }
+    return new LogEnds(ends);
   }
 
   private static Optional<TopicImage> topicOf(ClusterImage image, UUID topicId, int partition) {
@@ -208,6 +228,11 @@ public final class LogElections {
         image.tiers().topics().containsKey(topic.id()),
         rules.registered(),
         reports.of(image, topic.partition(partition), state),
+        id ->
+            image
+                .broker(id)
+                .flatMap(BrokerImage::logEnds)
+                .map(ends -> ends.of(topic.partition(partition))),
         givenUp);
   }
 

@@ -69,6 +69,23 @@ public record InspectedLog(
     return commonEndOffset(other) == endOffset;
   }
 
+  /**
+   * Whether this log has all committed records of another log, of which only the end is known.
+   *
+   * @param end with the leader epoch of the last record; the offset is -1 if it is unknown
+   */
+  boolean covers(OffsetAndEpoch end) {
+    if (end.offset() < 0 || end.offset() > endOffset) {
+      return false;
+    }
+    if (end.offset() <= startOffset || end.leaderEpoch() < 0) {
+      return true; // One of the logs has deleted all these records.
+    }
+    int epoch = epochAt(end.offset() - 1);
+    boolean hasReplacedLastRecord = epoch > end.leaderEpoch() && highWatermark >= end.offset();
+    return epoch == end.leaderEpoch() || hasReplacedLastRecord;
+  }
+
   /** The log without the records of its last leader epoch; it must have records. */
   InspectedLog withoutLastEpoch() {
     int last = epochs.size() - 1;

@@ -1,39 +1,44 @@
 package io.gofka.metadata.election;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.WaitReason;
 import io.gofka.metadata.image.PartitionImage;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /**
- * The election of one partition whose ISR and ELR have no active replica. Pure.
+ * The election of one partition whose ISR and ELR have no active replica. Pure. The package's
+ * description defines <em>listed</em> and <em>intact</em>.
  *
- * <p><b>Who wins.</b> A replica is <em>listed</em> if it {@linkplain PartitionImage#hadAllRecords
- * had all committed records}. The best listed log is chosen by its last record's epoch, then by its
- * end. Another log wins only if it continues that log. Having led last proves nothing. No CRC
- * protects a batch's epoch, so a last epoch that contradicts committed records doesn't count.
+ * <p><b>Who wins.</b> The best listed log has the latest last epoch, and then the highest end
+ * offset. An unlisted log wins only if it continues the best listed log. Having led last proves
+ * nothing. No CRC protects a batch's epoch, so a last epoch that contradicts committed records
+ * doesn't count.
  *
  * <p><b>When.</b> A silent or unreadable replica never counts as empty. After the running replicas
  * have reported, one of these conditions must hold:
  *
  * <ul>
- *   <li>An {@linkplain PartitionImage#intactReplicas intact} replica has reported. A disk's
- *       snapshot from the broker's last run looks intact too, so a second log is needed. With
- *       min.insync.replicas=1, the second log is awaited only briefly.
- *   <li>All replicas have reported.
- *   <li>All listed replicas have reported, and the partition has waited long. That risks only
- *       unsynced records.
+ *   <li>An intact replica and a second replica have reported. The second log is needed because a
+ *       disk's snapshot from the broker's last run looks intact too. With min.insync.replicas=1,
+ *       the second log is awaited only briefly.
+ *   <li>All listed replicas have reported. Each unlisted replica has reported too, or its broker
+ *       has stopped cleanly with a log end that the winner {@linkplain InspectedLog#covers covers}.
+ *   <li>All listed replicas have reported, and the partition has waited long. The winner can then
+ *       lack only records that no listed replica had synced.
  * </ul>
  *
  * <p>No condition proves that the winner has all committed records: all reported logs may be
  * snapshots. So every such election sets the {@linkplain PartitionImage#uncleanLeaderEpoch unclean
- * leader epoch}, and the other replicas keep for good what the winner lacks.
+ * leader epoch}, and the other replicas set aside what the winner lacks.
  */
 public final class LogElection {
   /** The result of an election. */
@@ -62,11 +67,14 @@ public final class LogElection {
   private final boolean tiered;
   private final IntPredicate registered;
   private final SortedMap<Integer, ReportedLog> reports;
+  private final IntFunction<Optional<OffsetAndEpoch>> endAtStop;
   private final Set<Integer> givenUp;
   private final NavigableMap<Integer, InspectedLog> candidates = new TreeMap<>();
 
   /**
    * @param reports of active brokers
+   * @param endAtStop where a broker's log ended, if that broker has stopped cleanly and not started
+   *     since
    * @param givenUp the brokers that an operator goes on without
    */
   public LogElection(
@@ -75,11 +83,13 @@ public final class LogElection {
       boolean tiered,
       IntPredicate registered,
       SortedMap<Integer, ReportedLog> reports,
+      IntFunction<Optional<OffsetAndEpoch>> endAtStop,
       Set<Integer> givenUp) {
     this.state = state;
     this.minIsr = Math.min(minIsr, state.replicationFactor());
     this.tiered = tiered;
     this.registered = registered;
+    this.endAtStop = endAtStop;
     this.givenUp = givenUp;
     this.reports = new TreeMap<>(reports);
     this.reports.keySet().removeAll(givenUp);
@@ -104,9 +114,9 @@ public final class LogElection {
   }
 
   /**
-   * Whether a longer log has committed the offsets of the log's last epoch in an earlier epoch, one
-   * bit away. Only an unclean election or a recovery lets a later leader write at committed
-   * offsets.
+   * Whether a bit of the log's last epoch has flipped: the longer log has committed the same
+   * offsets in an earlier epoch, and the two epochs differ in one bit. Without an unclean election
+   * or a recovery, no later leader writes at committed offsets.
    */
   private boolean hasFlippedLastEpoch(InspectedLog log, InspectedLog longer) {
     int epoch = log.lastEpoch();
@@ -139,7 +149,7 @@ public final class LogElection {
       List<Integer> others =
           replicas(
               id -> candidates.containsKey(id) && !candidates.get(id).isPrefixOf(best.chosen()));
-      // Otherwise a rival only seems to continue all logs, because records are deleted.
+      // If all logs seem to be prefixes of a rival, the rival has deleted the differing records.
       if (!others.isEmpty()) {
         choice = best;
         rivals = others;
@@ -157,7 +167,7 @@ public final class LogElection {
     List<Integer> missingListed = missing.stream().filter(state::hadAllRecords).toList();
     boolean hasListed = candidates.keySet().stream().anyMatch(state::hadAllRecords);
     boolean isOrdered = state.replicas().stream().anyMatch(givenUp::contains);
-    // A new disk confirms nothing.
+    // An empty log may be on a new disk, so it confirms no other log.
     boolean hasSecondLog =
         reports.values().stream()
                 .filter(
@@ -166,7 +176,7 @@ public final class LogElection {
                             && (each.log().endOffset() > 0 || choice.chosen().endOffset() == 0))
                 .count()
             > 1;
-    // A high watermark beyond its end exposes an intact log as a snapshot.
+    // An intact log that ends before the winner's high watermark is a snapshot.
     boolean hasWholeLog =
         state.intactReplicas().stream()
             .filter(candidates::containsKey)
@@ -189,9 +199,11 @@ public final class LogElection {
 
   private boolean isMissing(int id, InspectedLog chosen) {
     ReportedLog report = reports.get(id);
-    return report == null
-        ? registered.test(id) || state.hadAllRecords(id)
-        : report.mayHideRecords(chosen);
+    if (report != null) {
+      return report.mayHideRecords(chosen);
+    }
+    return state.hadAllRecords(id)
+        || (registered.test(id) && endAtStop.apply(id).filter(chosen::covers).isEmpty());
   }
 
   private boolean hasIntactLog() {
@@ -250,8 +262,8 @@ public final class LogElection {
     InspectedLog log = candidates.get(id);
     InspectedLog chosen = choice.chosen();
     long fork = log.commonEndOffset(chosen);
-    // An unclean election has given that branch up, or compaction has removed its last epoch from
-    // the chosen log.
+    // An unclean election has given this log's branch up, or compaction has removed this log's last
+    // epoch from the chosen log.
     boolean isSuperseded =
         isAbandoned(log, chosen)
             || (log.lastEpoch() < chosen.lastEpoch() && chosen.highWatermark() > fork);

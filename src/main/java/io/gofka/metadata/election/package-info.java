@@ -10,5 +10,23 @@
  *   <li>With each report, {@link LogElection} elects a leader, or says for which brokers the
  *       partition waits.
  * </ol>
+ *
+ * <p>A broker that stops cleanly reports where its logs end, and the metadata keeps these {@link
+ * io.gofka.metadata.image.LogEnds} until the broker registers again. An election doesn't wait for
+ * such a broker if the winner has all of its records.
+ *
+ * <p>Terms:
+ *
+ * <ul>
+ *   <li>A <em>listed</em> replica is in the ISR, the ELR or the last known ELR. It has received all
+ *       committed records, but may have lost some since.
+ *   <li>An <em>intact</em> replica is in the last known ELR, and its broker found no sign of a loss
+ *       at its start. A kill leaves a replica intact; a power failure does so only with {@code
+ *       fsync}.
+ *   <li>A <em>branch</em> is the part of a log after the offset at which two logs first differ.
+ *   <li>A <em>rival</em> has a branch that may be committed, and that the winner lacks.
+ * </ul>
+ *
+ * <p>For each readable {@link InspectedLog}, {@code startOffset <= highWatermark <= endOffset}.
  */
 package io.gofka.metadata.election;

@@ -27,6 +27,7 @@ import java.util.UUID;
  * @param lastServed its latest process that was unfenced; a disk that this process hasn't written
  *     is an old copy. Empty if unknown, or if that process {@linkplain #reportsLogs reported no
  *     logs}
+ * @param logEnds if the registered process has stopped, and has reported them
  */
 public record BrokerImage(
     int id,
@@ -40,7 +41,8 @@ public record BrokerImage(
     boolean inControlledShutdown,
     List<UUID> logDirs,
     SortedMap<String, VersionRange> features,
-    Optional<BrokerRun> lastServed) {
+    Optional<BrokerRun> lastServed,
+    Optional<LogEnds> logEnds) {
   /** The feature that says which releases may run in the cluster. */
   public static final String GOFKA_VERSION = "gofka.version";
 
@@ -90,6 +92,7 @@ public record BrokerImage(
         inControlledShutdown,
         logDirs,
         features,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -169,6 +172,10 @@ public record BrokerImage(
 
   /** A copy with another state. */
   public BrokerImage with(boolean fenced, boolean inControlledShutdown) {
+    return with(fenced, inControlledShutdown, logEnds);
+  }
+
+  public BrokerImage with(boolean fenced, boolean inControlledShutdown, Optional<LogEnds> logEnds) {
     return new BrokerImage(
         id,
         nodeId,
@@ -181,6 +188,7 @@ public record BrokerImage(
         inControlledShutdown,
         logDirs,
         features,
-        lastServed);
+        lastServed,
+        logEnds);
   }
 }

@@ -8,6 +8,7 @@ import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.LogEnds;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirrorsImage;
@@ -55,6 +56,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
@@ -369,7 +371,11 @@ public final class ImageUpdate {
     BrokerImage broker = brokers.get(changed.brokerId());
     require(
         broker != null && broker.epoch() == changed.brokerEpoch(), changed, "there is " + broker);
-    put(broker.with(changed.fenced(), changed.inControlledShutdown()));
+    Optional<LogEnds> ends =
+        changed.logEnds() == null
+            ? broker.logEnds()
+            : Optional.of(ToImage.logEnds(changed.logEnds()));
+    put(broker.with(changed.fenced(), changed.inControlledShutdown(), ends));
   }
 
   private void onBrokerRemoval(BrokerRemovalRecord gone) {

@@ -1,5 +1,6 @@
 package io.gofka.metadata.record;
 
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.ClusterRecord;
@@ -62,7 +63,10 @@ public final class MetadataSnapshot {
         .nodeIds()
         .forEach((nodeId, id) -> records.add(new NodeIdRecord().nodeId(nodeId).numericId(id)));
     image.controllers().values().forEach(one -> records.add(ToRecord.controller(one)));
-    image.brokers().values().forEach(broker -> records.add(ToRecord.broker(broker)));
+    for (BrokerImage broker : image.brokers().values()) {
+      records.add(ToRecord.broker(broker));
+      broker.logEnds().ifPresent(ends -> records.add(ToRecord.logEnds(broker, ends)));
+    }
     for (TopicImage topic : image.topicsByName().values()) {
       records.add(new TopicRecord().topicId(topic.id()).name(topic.name()));
       for (int i = 0; i < topic.partitions().size(); i++) {

@@ -3,6 +3,7 @@ package io.gofka.metadata.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
@@ -11,6 +12,7 @@ import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.LogEnds;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -21,6 +23,8 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
+import io.gofka.protocol.message.BrokerChangeRecord.PartitionLogEnd;
+import io.gofka.protocol.message.BrokerChangeRecord.TopicLogEnds;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRecord.BrokerRecordFeature;
 import io.gofka.protocol.message.ClientQuotaRecord;
@@ -35,10 +39,12 @@ import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.TierPointerRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -103,7 +109,20 @@ public final class ToImage {
         record.logDirs(),
         features,
         Optional.of(new BrokerRun(record.lastServedId(), record.lastServedEpoch()))
-            .filter(run -> !run.incarnationId().equals(Uuids.ZERO)));
+            .filter(run -> !run.incarnationId().equals(Uuids.ZERO)),
+        Optional.empty());
+  }
+
+  static LogEnds logEnds(List<TopicLogEnds> topics) {
+    SortedMap<UUID, SortedMap<Integer, OffsetAndEpoch>> byTopic = new TreeMap<>();
+    for (TopicLogEnds topic : topics) {
+      SortedMap<Integer, OffsetAndEpoch> ends = new TreeMap<>();
+      for (PartitionLogEnd end : topic.partitions()) {
+        ends.put(end.partition(), new OffsetAndEpoch(end.endOffset(), end.lastEpoch()));
+      }
+      byTopic.put(topic.topicId(), ends);
+    }
+    return new LogEnds(byTopic);
   }
 
   static TierPointer pointer(TierPointerRecord record) {

@@ -10,6 +10,7 @@ import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.LogEnds;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -19,6 +20,8 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerChangeRecord.PartitionLogEnd;
+import io.gofka.protocol.message.BrokerChangeRecord.TopicLogEnds;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRecord.BrokerRecordEndpoint;
 import io.gofka.protocol.message.BrokerRecord.BrokerRecordFeature;
@@ -144,6 +147,23 @@ public final class ToRecord {
         .brokerEpoch(broker.epoch())
         .fenced(fenced)
         .inControlledShutdown(inControlledShutdown);
+  }
+
+  /** The record that adds the log ends to this registration of a broker. */
+  public static BrokerChangeRecord logEnds(BrokerImage broker, LogEnds ends) {
+    List<TopicLogEnds> topics = new ArrayList<>();
+    for (var topic : ends.byTopic().entrySet()) {
+      List<PartitionLogEnd> partitions = new ArrayList<>();
+      for (var end : topic.getValue().entrySet()) {
+        partitions.add(
+            new PartitionLogEnd()
+                .partition(end.getKey())
+                .endOffset(end.getValue().offset())
+                .lastEpoch(end.getValue().leaderEpoch()));
+      }
+      topics.add(new TopicLogEnds().topicId(topic.getKey()).partitions(partitions));
+    }
+    return brokerChange(broker, broker.fenced(), broker.inControlledShutdown()).logEnds(topics);
   }
 
   public static ControllerRecord controller(ControllerImage controller) {

@@ -180,7 +180,8 @@ class StartCheckTest {
             false,
             List.of(),
             new TreeMap<>(),
-            lastServed);
+            lastServed,
+            Optional.empty());
     return new StartCheck(broker, bootId, Map.of("logs", RunFile.readAll(disk(), ONLY_SHARD)));
   }
 }

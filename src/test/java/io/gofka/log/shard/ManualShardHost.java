@@ -15,6 +15,7 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ReplicasUnusable;
+import io.gofka.log.report.ShardStopped;
 import io.gofka.log.shard.work.ShardPools;
 import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
@@ -178,7 +179,7 @@ public class ManualShardHost implements Loop {
       unusable = replicas.partitions();
     } else if (event instanceof TopicIdPartition partition) {
       handedOver.add(partition);
-    } else {
+    } else if (!(event instanceof ShardStopped)) {
       brokenDirectories = Optional.of(((LogDirState.AllBroken) event).why());
     }
   }

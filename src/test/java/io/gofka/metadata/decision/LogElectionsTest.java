@@ -4,70 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.common.Uuids;
 import io.gofka.common.WaitReason;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.command.RegisterBroker;
-import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.FeatureLevelRecord;
-import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ReportReplicasCommand;
 import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
-import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLoss;
-import io.gofka.protocol.message.ReportReplicasCommand.ReportedEpoch;
-import io.gofka.protocol.message.TopicRecord;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.SplittableRandom;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One partition on the brokers 1, 2 and 3, through registrations, fencings and reports. */
-class LogElectionsTest {
-  private static final long BRIEF_MS = 30_000;
-  private static final long LONG_MS = 300_000;
-  private static final UUID TOPIC = Images.id("orders");
-
-  private enum Found {
-    WHOLE,
-    DOUBTFUL,
-    LOST
-  }
-
-  private final MetadataDecisions decisions =
-      new MetadataDecisions(BrokerConfig.DEFAULTS, new SplittableRandom(1), Uuids::random);
-  private final Map<Integer, UUID> disks = new HashMap<>();
-  private ClusterImage image = Images.cluster();
-  private long nowMs;
-
-  private void cluster(int minIsr) {
-    apply(FeatureDecisions.firstLevels());
-    start(Found.WHOLE, 1, 2, 3);
-    apply(
-        List.of(
-            new TopicRecord().topicId(TOPIC).name("orders"),
-            ToRecord.partition(
-                TOPIC, 0, new PartitionImage(List.of(1, 2, 3), List.of(1, 2, 3), 1, 7, 0))));
-    set("min.insync.replicas", String.valueOf(minIsr));
-  }
-
+/** Which log wins when no replica is in sync, and which brokers are awaited. */
+class LogElectionsTest extends ElectionFixture {
   @Test
   void intactReplicasLeadWhileTheLastLeaderIsAway() {
     cluster(2);
@@ -336,6 +293,17 @@ class LogElectionsTest {
   }
 
   @Test
+  void lastEpochThatIsTwoBitsAwayIsNotTakenForFlipped() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.DOUBTFUL, 1, 2, 3);
+    report(1, log(5, 6));
+    report(2, log(5, 5, 5).highWatermark(2));
+    report(3, log(5, 5, 5, 5));
+    assertWaits(WaitReason.DIVERGED, 1);
+  }
+
+  @Test
   void laterEpochBeatsRecordsThatWereNotCommitted() {
     cluster(2);
     fence(1, 2, 3);
@@ -372,6 +340,17 @@ class LogElectionsTest {
     start(Found.WHOLE, 3);
     report(3, log(5, 5));
     assertEquals(3, state().leader());
+  }
+
+  @Test
+  void intactLogThatEndsBeforeAHighWatermarkDoesNotEndTheWait() {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1);
+    start(Found.DOUBTFUL, 2);
+    report(1, log(5));
+    report(2, log(5, 5, 5).highWatermark(2));
+    assertWaits(WaitReason.LAST_COPY, 3);
   }
 
   @Test
@@ -523,110 +502,5 @@ class LogElectionsTest {
     loseSoleInSyncReplica();
     var request = new ElectByLogsRequest().withoutBrokers(List.of(1));
     run(decisions.logElections().elect(request, moment()));
-  }
-
-  /** A log with one record for each leader epoch that is given. */
-  private static ReplicaLogReport log(int... epochs) {
-    return new ReplicaLogReport()
-        .readable(true)
-        .continuesBucket(true)
-        .endOffset(epochs.length)
-        .epochs(
-            IntStream.range(0, epochs.length)
-                .filter(i -> i == 0 || epochs[i] != epochs[i - 1])
-                .mapToObj(i -> new ReportedEpoch().leaderEpoch(epochs[i]).startOffset(i))
-                .toList());
-  }
-
-  private static ReplicaLoss loss(Found found) {
-    return new ReplicaLoss().topicId(TOPIC).partitionEpoch(-1).lost(found == Found.LOST);
-  }
-
-  /** After an unclean stop. */
-  private void start(Found found, int... ids) {
-    for (int id : ids) {
-      UUID disk = disks.computeIfAbsent(id, broker -> new UUID(2, image.metadataOffset()));
-      run(
-          decisions.register(
-              new RegisterBroker(
-                  "n" + id,
-                  OptionalInt.of(id),
-                  Optional.of(new UUID(1, image.metadataOffset())),
-                  List.of(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  List.of(disk),
-                  OptionalLong.empty(),
-                  Features.supported())));
-      if (found != Found.WHOLE) {
-        send(id, new ReportReplicasCommand().losses(List.of(loss(found))));
-      }
-      apply(List.of(ToRecord.brokerChange(image.brokers().get(id), false, false)));
-    }
-  }
-
-  private void fence(int... ids) {
-    apply(
-        IntStream.of(ids)
-            .<MetadataRecord>mapToObj(
-                id -> ToRecord.brokerChange(image.brokers().get(id), true, false))
-            .toList());
-  }
-
-  private void set(String key, String value) {
-    apply(List.of(ToRecord.config(ConfigResource.topic("orders"), key, Optional.of(value))));
-  }
-
-  private void report(int id, ReplicaLogReport log) {
-    send(
-        id,
-        new ReportReplicasCommand()
-            .logs(List.of(log.topicId(TOPIC).leaderEpoch(state().leaderEpoch()))));
-  }
-
-  private void send(int id, ReportReplicasCommand command) {
-    command.brokerId(id).incarnationId(image.brokers().get(id).incarnationId());
-    var decision = decisions.logElections().onReport(image, command, moment());
-    apply(decision.records());
-    decision.reply().rethrowBug();
-  }
-
-  private LogElections.Moment moment() {
-    return new LogElections.Moment(nowMs, id -> true, BRIEF_MS, LONG_MS);
-  }
-
-  private <R> R run(Steps<R> steps) {
-    while (true) {
-      Steps.Step<R> step = steps.next(image, image.metadataOffset() + 1);
-      apply(step.records());
-      if (step.last()) {
-        return step.reply();
-      }
-    }
-  }
-
-  private void apply(List<MetadataRecord> records) {
-    image = Images.apply(image, records.toArray(MetadataRecord[]::new));
-    image = Images.apply(image, decisions.sweep().next(image).toArray(MetadataRecord[]::new));
-  }
-
-  private PartitionImage state() {
-    return image.topic(TOPIC).orElseThrow().partitions().get(0);
-  }
-
-  /** The epoch's mark makes the other replicas keep the records that the leader lacks. */
-  private void assertLeads(int id) {
-    assertEquals(id, state().leader());
-    assertEquals(state().leaderEpoch(), state().uncleanLeaderEpoch());
-  }
-
-  private void assertWaits(WaitReason reason, Integer... awaited) {
-    assertFalse(state().hasLeader(), state().toString());
-    var waiting =
-        run(decisions.logElections().elect(new ElectByLogsRequest().validateOnly(true), moment()))
-            .partitions()
-            .get(0);
-    assertEquals(Optional.of(reason), WaitReason.of(waiting.reason()));
-    assertEquals(List.of(awaited), waiting.awaitedBrokers());
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.report.ShardStopped;
 import io.gofka.log.report.StartCheck.Verdict;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
@@ -44,6 +45,7 @@ public final class ShardReports {
   private static final int MAX_EPOCHS = 100;
 
   private static final int AT_START = -1;
+  private static final int NO_ELECTION = -1;
 
   private final PartitionTable table;
   private final Loop loop;
@@ -131,6 +133,21 @@ public final class ShardReports {
     sendSoon();
   }
 
+  /** To be called when the shard stops, and its logs can't change any more. */
+  public void announceEnds() {
+    if (!started) {
+      return;
+    }
+    List<ReplicaLogReport> logs = new ArrayList<>();
+    for (ShardPartition partition : table.partitions()) {
+      ReplicaLogReport log = report(partition, 1).leaderEpoch(NO_ELECTION);
+      if (log.endOffset() != 0) {
+        logs.add(log);
+      }
+    }
+    loop.announce(ReplicaAddresses.SHARD_STOPPED, new ShardStopped(table.shards().count(), logs));
+  }
+
   private void sendSoon() {
     if (!sending && !due.isEmpty()) {
       sending = true;
@@ -186,7 +203,7 @@ public final class ShardReports {
       repeated.add(partition);
     } else if (!state.hasLeader() && !isElectable) {
       if (table.image().isActive(self) && !isChanging(partition)) {
-        command.logs().add(report(partition));
+        command.logs().add(report(partition, MAX_EPOCHS));
       }
       repeated.add(partition);
     }
@@ -198,7 +215,7 @@ public final class ShardReports {
         || partition.isBeingTruncated();
   }
 
-  private ReplicaLogReport report(ShardPartition partition) {
+  private ReplicaLogReport report(ShardPartition partition, int maxEpochs) {
     var report =
         new ReplicaLogReport()
             .topicId(partition.id().topicId())
@@ -231,7 +248,7 @@ public final class ShardReports {
                         .leaderEpoch(start.leaderEpoch())
                         .startOffset(start.offset()))
             .toList();
-    int first = Math.max(0, epochs.size() - MAX_EPOCHS);
+    int first = Math.max(0, epochs.size() - maxEpochs);
     return report
         .readable(true)
         .continuesBucket(log.tier().continuesBucket())

@@ -240,6 +240,7 @@ final class NodeClients {
     RequestAudit audit = new RequestAudit(node.audit());
     BrokerContext context =
         new BrokerContext(node.vertx(), node.bus(), id, node.shards(), local::image, local::config)
+            .withStanding(local::standing)
             .withQuotas(quotas)
             .withTraffic(traffic.topics(loop))
             .withAuthorizer(node.permissions().authorizer())

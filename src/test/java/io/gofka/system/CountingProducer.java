@@ -8,6 +8,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /** An idempotent producer of librdkafka, which writes 0, 1, 2, … to a topic with one partition. */
@@ -15,11 +16,21 @@ public final class CountingProducer implements AutoCloseable {
   private static final String SCRIPT = "src/test/resources/librdkafka/counting_producer.py";
 
   private final String topic;
+  private final int window;
   private final ForkedProcess process;
 
+  /** Sends each record when the previous record is acknowledged. */
   public CountingProducer(String bootstrap, String topic) {
+    this(bootstrap, topic, 1);
+  }
+
+  /**
+   * @param window how many records may wait for their acknowledgement
+   */
+  public CountingProducer(String bootstrap, String topic, int window) {
     this.topic = topic;
-    this.process = ForkedProcess.start(List.of(Need.PYTHON, SCRIPT, bootstrap, topic));
+    this.window = window;
+    this.process = ForkedProcess.start(List.of(Need.PYTHON, SCRIPT, bootstrap, topic, "" + window));
   }
 
   /** Waits for the acknowledgement of a record that was sent after this call. */
@@ -27,7 +38,7 @@ public final class CountingProducer implements AutoCloseable {
     long before = process.out().lines().count();
     Await.until(
         () -> "librdkafka writes: " + process.err(),
-        () -> process.out().lines().count() > before + 1 || !process.isAlive());
+        () -> process.out().lines().count() > before + window || !process.isAlive());
     assertTrue(process.isAlive(), process::err);
   }
 
@@ -45,6 +56,7 @@ public final class CountingProducer implements AutoCloseable {
       consumer.assign(List.of(new TopicPartition(topic, 0)));
       List<String> read = KafkaClients.valuesOf(KafkaClients.read(consumer, acknowledged.size()));
       assertEquals(acknowledged, read.subList(0, acknowledged.size()));
+      assertEquals(IntStream.range(0, read.size()).mapToObj(String::valueOf).toList(), read);
     }
   }
 

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * @param audit is told what clients are refused
  * @param quotas shared by all data loops of the node
  * @param traffic of this loop
+ * @param standing whether the broker still leads what the image says
  */
 public record BrokerContext(
     Vertx vertx,
@@ -44,7 +45,8 @@ public record BrokerContext(
     Authorizer authorizer,
     RequestAudit audit,
     ClientQuotas quotas,
-    TopicTraffic traffic) {
+    TopicTraffic traffic,
+    Supplier<Standing> standing) {
   /** An event loop that is blocked for longer doesn't delay the answers of others. */
   private static final int MAX_DELIVERY_MS = 1_000;
 
@@ -67,7 +69,8 @@ public record BrokerContext(
         Authorizer.ALLOW_ALL,
         RequestAudit.NONE,
         ClientQuotas.none(),
-        new TopicTraffic());
+        new TopicTraffic(),
+        () -> Standing.LEASED);
   }
 
   /**
@@ -107,7 +110,8 @@ public record BrokerContext(
         authorizer,
         audit,
         quotas,
-        traffic);
+        traffic,
+        standing);
   }
 
   /** The same node with these quotas. */
@@ -123,13 +127,25 @@ public record BrokerContext(
         authorizer,
         audit,
         other,
-        traffic);
+        traffic,
+        standing);
   }
 
   /** The same node, where somebody else says who may do what. */
   public BrokerContext withAuthorizer(Authorizer other) {
     return new BrokerContext(
-        vertx, bus, brokerId, shards, image, config, endpointType, other, audit, quotas, traffic);
+        vertx,
+        bus,
+        brokerId,
+        shards,
+        image,
+        config,
+        endpointType,
+        other,
+        audit,
+        quotas,
+        traffic,
+        standing);
   }
 
   /** The same node with an audit log. */
@@ -145,7 +161,8 @@ public record BrokerContext(
         authorizer,
         other,
         quotas,
-        traffic);
+        traffic,
+        standing);
   }
 
   /** The same loop with counters that others read. */
@@ -161,6 +178,24 @@ public record BrokerContext(
         authorizer,
         audit,
         quotas,
+        other,
+        standing);
+  }
+
+  /** The same broker in a cluster, where other brokers can take over its partitions. */
+  public BrokerContext withStanding(Supplier<Standing> other) {
+    return new BrokerContext(
+        vertx,
+        bus,
+        brokerId,
+        shards,
+        image,
+        config,
+        endpointType,
+        authorizer,
+        audit,
+        quotas,
+        traffic,
         other);
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.broker.api;
 
+import io.gofka.common.Clock;
+import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
@@ -21,6 +23,7 @@ public final class LocalImage {
   private final ImageShell metadata;
   private final EffectiveConfigs configs;
   private BrokerConfig config;
+  private BrokerLease lease = BrokerLease.ENDLESS;
   private boolean isReplaced;
 
   /**
@@ -37,6 +40,7 @@ public final class LocalImage {
   /** Begins to follow the metadata; completes when there is an image. Call it on the loop. */
   public Future<Void> follow() {
     return bus.listen(ImageAddresses.BROKER_REPLACED, replaced -> isReplaced = replaced)
+        .compose(listening -> bus.listen(ImageAddresses.BROKER_LEASE, latest -> lease = latest))
         .compose(listening -> metadata.follow(image -> config = configs.broker(image)))
         .mapEmpty();
   }
@@ -44,6 +48,13 @@ public final class LocalImage {
   /** A broker that is known to be replaced is fenced in it, so that clients ask other brokers. */
   public ClusterImage image() {
     return isReplaced ? metadata.image().withFenced(brokerId) : metadata.image();
+  }
+
+  public Standing standing() {
+    if (isReplaced) {
+      return Standing.REPLACED;
+    }
+    return lease.isOver(Clock.SYSTEM.nowMs()) ? Standing.IN_DOUBT : Standing.LEASED;
   }
 
   public BrokerConfig config() {

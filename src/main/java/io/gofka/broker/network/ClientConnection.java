@@ -294,6 +294,7 @@ final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner
       discard(answered.reply()); // It may have a delegation token that is newer than the removal.
       close(endOfLogin());
     } else if (answered.reply() instanceof Reply.Response response) {
+      draining |= response.isLast();
       write(answered, response.message());
     } else if (answered.reply() instanceof Reply.Nothing) {
       charge(answered, 0, 0);

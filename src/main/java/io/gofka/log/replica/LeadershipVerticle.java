@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Confirms without a controller that this broker still leads its partitions, and answers the same
@@ -62,7 +63,8 @@ public final class LeadershipVerticle extends BusVerticle {
 
   /**
    * One claim for each set of possible successors is enough: partitions with the same successors
-   * can only be taken over by the same brokers.
+   * can only be taken over by the same brokers. Each successor gives its own verdict, so that a
+   * silent broker doesn't hide the later epoch that another broker knows.
    */
   private Future<Verdict> confirmAll() {
     List<Future<Map<SortedSet<Integer>, LeadershipClaim>>> samples = new ArrayList<>();
@@ -76,16 +78,33 @@ public final class LeadershipVerticle extends BusVerticle {
               Map<SortedSet<Integer>, LeadershipClaim> claims = new LinkedHashMap<>();
               samples.forEach(sample -> sample.result().forEach(claims::putIfAbsent));
               List<Future<Verdict>> verdicts = new ArrayList<>();
-              claims.forEach((successors, claim) -> verdicts.add(ask(claim, successors)));
-              return Future.all(verdicts).map(told -> worst(told.list()));
+              claims.forEach(
+                  (successors, claim) ->
+                      successors.forEach(
+                          id -> verdicts.add(ask(claim, new TreeSet<>(List.of(id))))));
+              return worst(verdicts);
             });
   }
 
-  private static Verdict worst(List<Verdict> verdicts) {
-    if (verdicts.contains(Verdict.SUPERSEDED)) {
-      return Verdict.SUPERSEDED;
+  /** The first SUPERSEDED decides, without a wait for silent brokers. */
+  private static Future<Verdict> worst(List<Future<Verdict>> verdicts) {
+    Promise<Verdict> worst = Promise.promise();
+    for (Future<Verdict> verdict : verdicts) {
+      verdict.onSuccess(
+          told -> {
+            if (told == Verdict.SUPERSEDED) {
+              worst.tryComplete(told);
+            }
+          });
     }
-    return verdicts.contains(Verdict.UNCONFIRMED) ? Verdict.UNCONFIRMED : Verdict.CONFIRMED;
+    Future.all(verdicts)
+        .onSuccess(
+            all ->
+                worst.tryComplete(
+                    all.list().stream().allMatch(told -> told == Verdict.CONFIRMED)
+                        ? Verdict.CONFIRMED
+                        : Verdict.UNCONFIRMED));
+    return worst.future();
   }
 
   private Future<Verdict> ask(LeadershipClaim claim, SortedSet<Integer> successors) {

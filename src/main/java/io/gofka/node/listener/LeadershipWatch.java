@@ -18,7 +18,9 @@ import java.util.List;
  *   <li>They don't answer: they may be down, or may have taken over. The broker goes on serving,
  *       but disconnects producers and consumers at growing intervals. A disconnected client asks
  *       another broker for metadata, and returns unless it finds a later leader.
- *   <li>They know a later leader: the broker also describes itself as fenced.
+ *   <li>One of them knows a later leader: the broker disconnects its clients at once, and describes
+ *       itself as fenced. Later silence doesn't end that: clients that ignore leader epochs would
+ *       return to this broker.
  * </ul>
  *
  * <p>A broker that is fenced with a stalled disk knows that it is replaced. It disconnects clients
@@ -100,11 +102,13 @@ final class LeadershipWatch {
   }
 
   private List<Effect> judge(Verdict verdict, long nowMs) {
-    List<Effect> effects = becomeReplaced(verdict == Verdict.SUPERSEDED);
-    if (verdict == Verdict.CONFIRMED) {
+    if (verdict == Verdict.CONFIRMED || (verdict == Verdict.SUPERSEDED && !isReplaced)) {
       pauses.reset();
       nextDisconnectMs = Long.MIN_VALUE;
-    } else if (nowMs >= nextDisconnectMs) {
+    }
+    List<Effect> effects =
+        becomeReplaced(verdict == Verdict.UNCONFIRMED ? isReplaced : verdict == Verdict.SUPERSEDED);
+    if (verdict != Verdict.CONFIRMED && nowMs >= nextDisconnectMs) {
       nextDisconnectMs = nowMs + pauses.nextMs();
       effects.add(new Disconnect(isReplaced ? Eviction.REPLACED : Eviction.UNCONFIRMED));
     }

@@ -361,4 +361,19 @@ class ClientConnectionTest {
     drained.answer();
     assertFalse(drained.channel.isOpen());
   }
+
+  @Test
+  void connectionIsClosedAfterALastResponse() {
+    Client client = new Client();
+    client.send(heartbeat(1));
+    client.answer();
+    assertTrue(client.channel.isOpen());
+    client.channel.releaseOutbound();
+
+    client.send(heartbeat(1));
+    unanswered.remove().complete(Reply.last(new HeartbeatResponse()));
+    client.channel.runPendingTasks();
+    assertTrue(client.channel.releaseOutbound(), "the response was sent");
+    assertFalse(client.channel.isOpen());
+  }
 }

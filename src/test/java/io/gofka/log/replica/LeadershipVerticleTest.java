@@ -36,10 +36,12 @@ import org.pcollections.TreePMap;
 /** A broker with two log shards, of which the test says what they lead; and other brokers. */
 class LeadershipVerticleTest {
   private static final long BROKER_EPOCH = 50;
+  private static final int LATE_BROKER = 4;
   private static final UUID TOPIC = new UUID(0, 7);
 
   private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
+  private final Promise<List<Integer>> lateAnswer = Promise.promise();
   private volatile ClusterImage image = ClusterImage.EMPTY;
   private final Map<Integer, Integer> epochsElsewhere = new ConcurrentHashMap<>();
 
@@ -49,6 +51,9 @@ class LeadershipVerticleTest {
     serve(
         ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
         asked -> {
+          if (asked.brokerId() == LATE_BROKER) {
+            return lateAnswer.future();
+          }
           Integer epoch = epochsElsewhere.get(asked.brokerId());
           return epoch == null
               ? Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "silence"))
@@ -121,6 +126,17 @@ class LeadershipVerticleTest {
     assertEquals(Verdict.UNCONFIRMED, confirmAll());
     epochsElsewhere.put(3, 5);
     assertEquals(Verdict.CONFIRMED, confirmAll());
+    epochsElsewhere.put(3, 6);
+    assertEquals(Verdict.SUPERSEDED, confirmAll());
+  }
+
+  @Test
+  void laterEpochCountsWhileOtherBrokersAreUnreachableOrHaveNotAnsweredYet() throws Exception {
+    for (int shard = 0; shard < 2; shard++) {
+      serve(
+          LogAddresses.LOG_SAMPLE_LEADERSHIPS.at(shard),
+          query -> Future.succeededFuture(Map.of(brokers(2, 3, LATE_BROKER), claim(0))));
+    }
     epochsElsewhere.put(3, 6);
     assertEquals(Verdict.SUPERSEDED, confirmAll());
   }

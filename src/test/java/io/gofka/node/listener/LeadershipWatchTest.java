@@ -63,6 +63,25 @@ class LeadershipWatchTest {
   }
 
   @Test
+  void silenceDoesNotMakeAReplacedBrokerNameItselfAgain() {
+    check(Verdict.SUPERSEDED, 1_000);
+    assertEquals(List.of(), check(Verdict.UNCONFIRMED, 2_000));
+    assertEquals(List.of(new Disconnect(Eviction.REPLACED)), check(Verdict.UNCONFIRMED, 3_000));
+    assertEquals(List.of(new Replaced(false)), check(Verdict.CONFIRMED, 4_000));
+  }
+
+  @Test
+  void newsOfASuccessorDisconnectsAtOnceHoweverLongThePausesHaveBecome() {
+    for (long second = 1; second <= 31; second++) {
+      check(Verdict.UNCONFIRMED, second * 1_000);
+    }
+    assertEquals(
+        List.of(new Replaced(true), new Disconnect(Eviction.REPLACED)),
+        check(Verdict.SUPERSEDED, 32_000));
+    assertEquals(List.of(), check(Verdict.SUPERSEDED, 33_000));
+  }
+
+  @Test
   void verdictThatANewLeaseHasOvertakenIsIgnored() {
     assertEquals(CONFIRM, watch.onTick(1_000));
     assertEquals(List.of(), watch.onTick(2_000));

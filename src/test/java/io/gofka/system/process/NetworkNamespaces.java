@@ -28,10 +28,16 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
   private static final int NETWORKS = 250;
   private static final int NO_PROGRAM = 127;
   private static final int OUTSIDE = 254;
+  private static final int NO_HOST = 253;
+  private static final String LOSING_TABLE = "77";
   private static final String NOBODY = "02:ff:ff:ff:ff:ff";
 
   private final int network;
   private final SortedSet<Integer> nodes = new TreeSet<>();
+
+  /** The node of each rule that {@link #block} has added. */
+  private final List<Integer> blocking = new ArrayList<>();
+
   private Process delaying;
   private final Thread onExit = new Thread(this::remove);
 
@@ -138,6 +144,18 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
     tell(from, to, hardware(to));
   }
 
+  /** What other nodes send to this port is lost from now on. The node's own connections work. */
+  public void block(int node, int port) {
+    for (int other : nodes) {
+      if (other != node) {
+        tell(other, NO_HOST, NOBODY);
+        in(other, "route", "replace", "default", "via", ip(NO_HOST), "table", LOSING_TABLE);
+        in(other, "rule", "add", "to", ip(node), "dport", "" + port, "table", LOSING_TABLE);
+        blocking.add(other);
+      }
+    }
+  }
+
   /** What a node sends to others is lost, and what they send to it. */
   public void isolate(int node) {
     nodes.stream()
@@ -224,6 +242,8 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
       tellAllPaths(id, this::hardware);
       run("ip", "netns", "exec", namespace(id), "tc", "qdisc", "delete", "dev", "eth0", "root");
     }
+    blocking.forEach(id -> in(id, "rule", "delete", "table", LOSING_TABLE));
+    blocking.clear();
     endDelay();
   }
 

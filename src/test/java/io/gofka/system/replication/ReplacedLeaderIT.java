@@ -6,6 +6,7 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gofka.support.Amount;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
@@ -34,13 +35,22 @@ import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients still reach a leader that other nodes have replaced. */
 @InCi
 @Needs({Need.GOFKA_AS_BROKER, Need.NETWORK_NAMESPACES})
 class ReplacedLeaderIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+  /** More than the five requests that an idempotent producer may have under way. */
+  private static final int PIPELINED_RECORDS = 8;
+
+  /** With a window of records between two checks, they outlast several questions of the leader. */
+  private static final int CHECKS_OF_THE_REPLACED_LEADER = 30;
 
   /** No timeout makes these clients ask for metadata. */
   private static final Map<String, String> PATIENT =
@@ -54,9 +64,20 @@ class ReplacedLeaderIT {
   }
 
   private static void createOrders(Cluster cluster, List<Integer> replicas) throws Exception {
+    createTopic(cluster, ORDERS.topic(), replicas);
+  }
+
+  private static void createTopic(Cluster cluster, String topic, List<Integer> replicas)
+      throws Exception {
     try (Admin admin = KafkaClients.admin(cluster.bootstrap())) {
-      get(admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, replicas)))).all());
+      get(admin.createTopics(List.of(new NewTopic(topic, Map.of(0, replicas)))).all());
     }
+  }
+
+  /** The ways in which a leader loses the active controller, but still reaches its successor. */
+  enum Fault {
+    LEADER_IS_NOT_HEARD_BY_THE_CONTROLLER,
+    LEADER_IS_THE_CONTROLLER_AND_ITS_PORT_IS_BLOCKED
   }
 
   private static void send(Producer<String, String> producer, String value) throws Exception {
@@ -72,7 +93,12 @@ class ReplacedLeaderIT {
   }
 
   private static int leaderKnownTo(Broker broker) throws Exception {
-    return metadataOf(broker).topics().find(ORDERS.topic()).partitions().get(0).leaderId();
+    return partitionKnownTo(broker, ORDERS.topic()).leaderId();
+  }
+
+  private static MetadataResponsePartition partitionKnownTo(Broker broker, String topic)
+      throws Exception {
+    return metadataOf(broker).topics().find(topic).partitions().get(0);
   }
 
   @Test
@@ -151,6 +177,69 @@ class ReplacedLeaderIT {
       } finally {
         network.healAll();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @InLongRuns
+  @Needs(Need.CONFLUENT_PYTHON)
+  void librdkafkaWritesEachRecordOnceWhileItsLeaderIsHalfCutOff(Fault fault) throws Exception {
+    try (var network = NetworkNamespaces.create(3);
+        var cluster = Cluster.combined(3, settings("half"), GofkaProcess::new, network)) {
+      cluster.start();
+      for (int round = 0; round < Amount.rounds(1, 2); round++) {
+        try {
+          writeThrough(fault, cluster, network, "round-" + round);
+        } finally {
+          network.healAll();
+        }
+      }
+    }
+  }
+
+  private static void writeThrough(
+      Fault fault, Cluster cluster, NetworkNamespaces network, String topic) throws Exception {
+    int controller = cluster.activeController();
+    boolean isController = fault == Fault.LEADER_IS_THE_CONTROLLER_AND_ITS_PORT_IS_BLOCKED;
+    int leader = isController ? controller : controller % 3 + 1;
+    int successor = leader % 3 + 1;
+    List<Integer> replicas = List.of(leader, successor, successor % 3 + 1);
+    createTopic(cluster, topic, replicas);
+    createTopic(cluster, topic + "-new", replicas);
+    var replaced = (GofkaProcess) cluster.node(leader);
+    try (var producer = new CountingProducer(replaced.bootstrap(), topic, PIPELINED_RECORDS)) {
+      producer.awaitWrite();
+
+      long beginNanos = System.nanoTime();
+      if (isController) {
+        network.block(leader, replaced.nodePort());
+      } else {
+        network.cut(leader, controller);
+      }
+      producer.awaitWrite();
+      System.out.printf(
+          "%s: writes go on after %d ms%n", fault, (System.nanoTime() - beginNanos) / 1_000_000);
+
+      Await.until("it names no leader", () -> partitionKnownTo(replaced, topic).leaderId() == -1);
+      for (int check = 0; check < CHECKS_OF_THE_REPLACED_LEADER; check++) {
+        producer.awaitWrite();
+        assertEquals(-1, partitionKnownTo(replaced, topic).leaderId());
+      }
+      try (var newcomer = new CountingProducer(replaced.bootstrap(), topic + "-new")) {
+        newcomer.awaitWrite();
+      }
+
+      network.healAll();
+      Await.until(
+          "it is in sync again",
+          () -> {
+            var partition = partitionKnownTo(replaced, topic);
+            return partition.leaderEpoch() > 0 && partition.isrNodes().size() == 3;
+          });
+      producer.awaitWrite();
+      producer.assertNoRequestTimedOut();
+      producer.assertAllIsReadOnce(cluster.bootstrap());
     }
   }
 

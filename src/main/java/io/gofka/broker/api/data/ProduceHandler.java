@@ -74,10 +74,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
 
   private final BrokerContext broker;
   private final Optional<ContentCheck.Factory> contentChecks;
+  private final ConfirmedAppends confirmedAppends;
 
   public ProduceHandler(BrokerContext broker, ContentCheck.Factory contentChecks) {
     this.contentChecks = Optional.of(contentChecks);
     this.broker = broker;
+    this.confirmedAppends = new ConfirmedAppends(broker);
   }
 
   /**
@@ -151,7 +153,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
     Optional<Transaction> transaction =
         isTransactional ? transaction(request, context, image) : Optional.empty();
-    return new ShardRequests<PartitionAppend, AppendRecords, AppendResult>(
+    var shards =
+        new ShardRequests<PartitionAppend, AppendRecords, AppendResult>(
             broker,
             LogAddresses.LOG_APPEND,
             PartitionAppend::partition,
@@ -165,8 +168,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                     transaction,
                     contentChecks),
             (append, error) ->
-                AppendResult.refused(append.partition(), error.errorCode(), error.getMessage(), -1))
-        .ask(appends)
+                AppendResult.refused(
+                    append.partition(), error.errorCode(), error.getMessage(), -1));
+    return confirmedAppends
+        .append(appends, shards)
         .map(
             results -> {
               for (int i = 0; i < results.size(); i++) {

@@ -7,6 +7,7 @@ import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
+import io.gofka.broker.api.Standing;
 import io.gofka.broker.api.cluster.ClientEndpoint;
 import io.gofka.broker.api.quota.Mutations;
 import io.gofka.common.ApiException;
@@ -86,7 +87,26 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
       }
     }
     return createMissing(names, request, context)
-        .map(errors -> Reply.of(describe(names, ids, errors, request, context)));
+        .map(errors -> reply(describe(names, ids, errors, request, context)));
+  }
+
+  /**
+   * A replaced broker can't name its successors, and librdkafka goes on asking the broker that it
+   * has asked last. Only the end of the connection makes that client ask another broker. Tools that
+   * list all topics keep their connection.
+   */
+  private Reply reply(MetadataResponse response) {
+    return broker.standing().get() == Standing.REPLACED && hidesOwnLeadership(response)
+        ? Reply.last(response)
+        : Reply.of(response);
+  }
+
+  private boolean hidesOwnLeadership(MetadataResponse response) {
+    ClusterImage image = broker.image().get();
+    return response.topics().stream()
+        .flatMap(topic -> image.topic(topic.topicId()).stream())
+        .flatMap(topic -> topic.partitions().stream())
+        .anyMatch(partition -> partition.leader() == broker.brokerId());
   }
 
   /** Creates what doesn't exist, when that is wanted; answers why not. */

@@ -26,6 +26,9 @@ public enum Hunter implements LongConsumer {
   REPAIR_DAY,
   COMPACTION,
   DAMAGE,
+  COMPACTED_DAMAGE,
+  /** Its seeds take the {@link NamedTests} in turn. */
+  REPAIR_TESTS,
   SCHEMAS,
   MIRRORS,
   TIERS,
@@ -50,6 +53,8 @@ public enum Hunter implements LongConsumer {
       case REPAIR_DAY -> LastCopyMutants.REPAIR_DAY;
       case COMPACTION -> CompactionMutants.all();
       case DAMAGE -> DamageMutants.all();
+      case COMPACTED_DAMAGE -> DamageMutants.inCompactedLogs();
+      case REPAIR_TESTS -> DamageMutants.inRareRepairs();
       case SCHEMAS -> SchemaMutants.all();
       case MIRRORS -> MirrorMutants.all();
       case TIERS -> TierMutants.all();
@@ -85,6 +90,8 @@ public enum Hunter implements LongConsumer {
       case REPAIR_DAY -> LastCopySimulation.runRepairDay(seed, false).check();
       case COMPACTION -> CompactionSimulation.run(seed, false).check();
       case DAMAGE -> DamageSimulation.run(seed, false).check();
+      case COMPACTED_DAMAGE -> DamageSimulation.runCompacted(seed, false).check();
+      case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.check(seed);
       case SCHEMAS -> SchemaSimulation.run(seed, false).check();
       case MIRRORS -> MirrorSimulation.run(seed, false).check();
       case TIERS -> TierSimulation.run(seed, false).check();
@@ -110,6 +117,7 @@ public enum Hunter implements LongConsumer {
     return switch (this) {
       case FORMATION -> 20_000;
       case KILL_POINTS -> Scenario.all().size();
+      case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.classes().size();
       default -> 500;
     };
   }

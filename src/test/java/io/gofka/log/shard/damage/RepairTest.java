@@ -478,6 +478,18 @@ class RepairTest {
   }
 
   @Test
+  void laterAttemptsWriteNothingWhileNoCopyFits() throws IOException {
+    divergeAnd(() -> shards.ruinHeader(1, 5));
+    shards.cluster.advance(10_000);
+    shards.broker(1).disk().dieAfter(1);
+
+    shards.cluster.advance(ShardRepairs.MAX_PAUSE_MS);
+
+    assertFalse(shards.broker(1).disk().hasDied(), "an attempt has changed a file");
+    assertEquals(List.of("4-8"), shards.damage(1));
+  }
+
+  @Test
   void replicaIsCopiedAgainIfNoCopyFits() throws IOException {
     // Costs offsets 4 to 7, which no other replica has.
     divergeAnd(() -> shards.ruinHeader(1, 5));

@@ -30,7 +30,7 @@ public final class ArchiveMaker {
   /** Only with G1 does Java 17 also archive objects, such as the graph of its modules. */
   private static final String G1 = "-XX:+UseG1GC";
 
-  /** Each Java and each installation has its own set, of some 170 MB. */
+  /** Each Java and each installation has its own set, of some 185 MB. */
   private static final int MAX_ARCHIVES = 4;
 
   private static final long STEP_LIMIT_MINUTES = 10;

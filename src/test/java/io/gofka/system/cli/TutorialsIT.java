@@ -61,6 +61,8 @@ class TutorialsIT {
       Files.createDirectories(checkout.resolve(file).getParent());
       Files.writeString(checkout.resolve(file), withFreePorts(Files.readString(Path.of(file))));
     }
+    // Otherwise the script would say that the sources are newer than the jar.
+    Files.setLastModifiedTime(checkout.resolve("pom.xml"), Files.getLastModifiedTime(jar));
     String java = System.getProperty("java.home");
     environment.put("JAVA_HOME", java);
     environment.put("PATH", java + "/bin:" + System.getenv("PATH"));

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param createdMs wall clock: when the folder was created
  * @param endOffset equals {@code startOffset} if the log has no leader epoch
- * @param highWatermark as last stored, so it may be too low; at least {@code startOffset}
+ * @param highWatermark as last stored, so it may be too low
  * @param epochs the start of each leader epoch that has records
  */
 public record InspectedLog(
@@ -75,7 +75,9 @@ public record InspectedLog(
    * @param end with the leader epoch of the last record; the offset is -1 if it is unknown
    */
   boolean covers(OffsetAndEpoch end) {
-    if (end.offset() < 0 || end.offset() > endOffset) {
+    boolean hasMissedRecovery =
+        lastEpoch() >= 0 && end.leaderEpoch() - lastEpoch() >= PartitionImage.RECOVERY_EPOCH_GAP;
+    if (end.offset() < 0 || end.offset() > endOffset || hasMissedRecovery) {
       return false;
     }
     if (end.offset() <= startOffset || end.leaderEpoch() < 0) {

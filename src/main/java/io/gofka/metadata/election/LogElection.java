@@ -220,8 +220,8 @@ public final class LogElection {
         .ifPresent(
             best -> {
               logs.values().removeIf(log -> !best.isPrefixOf(log));
-              // Deleted records count as equal, so any log that begins late enough seems to
-              // continue.
+              // A log that starts after the best log's end seems to continue it, even from another
+              // branch.
               logs.keySet()
                   .removeIf(
                       id ->

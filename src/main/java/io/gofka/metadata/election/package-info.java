@@ -13,11 +13,13 @@
  *
  * <p>A broker that stops cleanly reports where its logs end, and the metadata keeps these {@link
  * io.gofka.metadata.image.LogEnds} until the broker registers again. An election doesn't wait for
- * such a broker if the winner has all of its records.
+ * such a broker if its replica is unlisted, and the winner has all of its records.
  *
  * <p>Terms:
  *
  * <ul>
+ *   <li>The <em>last known ELR</em> has the replicas that an unclean restart has taken out of the
+ *       ISR or the ELR.
  *   <li>A <em>listed</em> replica is in the ISR, the ELR or the last known ELR. It has received all
  *       committed records, but may have lost some since.
  *   <li>An <em>intact</em> replica is in the last known ELR, and its broker found no sign of a loss
@@ -27,6 +29,7 @@
  *   <li>A <em>rival</em> has a branch that may be committed, and that the winner lacks.
  * </ul>
  *
- * <p>For each readable {@link InspectedLog}, {@code startOffset <= highWatermark <= endOffset}.
+ * <p>For each readable {@link InspectedLog}, {@code startOffset <= endOffset} and {@code
+ * highWatermark <= endOffset}.
  */
 package io.gofka.metadata.election;

@@ -3,6 +3,7 @@ package io.gofka.metadata.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.WaitReason;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.protocol.message.ReportReplicasCommand;
 import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
@@ -45,6 +46,16 @@ class StoppedBrokerElectionTest extends ElectionFixture {
     stop(log(4, 4));
     losePower(log(), log().startOffset(2).endOffset(2).highWatermark(2));
     assertLeads(2);
+  }
+
+  @Test
+  void logFromBeforeARecoveryCoversNoLaterRecords() {
+    int recovered = 5 + PartitionImage.RECOVERY_EPOCH_GAP;
+    stop(log(recovered, recovered));
+    var outdated = log(5).startOffset(10).endOffset(20).highWatermark(20);
+    outdated.epochs().get(0).startOffset(10);
+    losePower(log(), outdated);
+    assertWaits(WaitReason.CRASH, 3);
   }
 
   @Test

@@ -24,6 +24,8 @@ public enum Hunter implements LongConsumer {
   REPLICATION,
   LAST_COPY,
   REPAIR_DAY,
+  /** Its seeds take the {@link NamedTests} in turn. */
+  ELECTION_TESTS,
   COMPACTION,
   DAMAGE,
   COMPACTED_DAMAGE,
@@ -51,6 +53,7 @@ public enum Hunter implements LongConsumer {
       case REPLICATION -> ReplicationMutants.all();
       case LAST_COPY -> LastCopyMutants.all();
       case REPAIR_DAY -> LastCopyMutants.REPAIR_DAY;
+      case ELECTION_TESTS -> ElectionMutants.all();
       case COMPACTION -> CompactionMutants.all();
       case DAMAGE -> DamageMutants.all();
       case COMPACTED_DAMAGE -> DamageMutants.inCompactedLogs();
@@ -88,6 +91,7 @@ public enum Hunter implements LongConsumer {
       }
       case LAST_COPY -> LastCopySimulation.run(seed, false).check();
       case REPAIR_DAY -> LastCopySimulation.runRepairDay(seed, false).check();
+      case ELECTION_TESTS -> ElectionMutants.TESTS.check(seed);
       case COMPACTION -> CompactionSimulation.run(seed, false).check();
       case DAMAGE -> DamageSimulation.run(seed, false).check();
       case COMPACTED_DAMAGE -> DamageSimulation.runCompacted(seed, false).check();
@@ -117,6 +121,7 @@ public enum Hunter implements LongConsumer {
     return switch (this) {
       case FORMATION -> 20_000;
       case KILL_POINTS -> Scenario.all().size();
+      case ELECTION_TESTS -> ElectionMutants.TESTS.classes().size();
       case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.classes().size();
       default -> 500;
     };

@@ -85,7 +85,7 @@ record RepairDecisions(
     if (rules.mayLackMarkers(log, startOffset, copy)) {
       return RepairStep.CHECK_MARKERS;
     }
-    // A give-up has planned its markers with the sources' copies in mind.
+    // A give-up has already decided which markers to restore, so they need no check.
     if (!damage.isGivingUp() && rules.mayHaveMovedMarkers(log, startOffset, copy)) {
       return RepairStep.CHECK_COMMIT_MARKERS;
     }

@@ -59,8 +59,8 @@
  *   <tr><td>7</td><td>Markers may have expired in one log, and the other log may still have
  *           records of their transactions.</td>
  *       <td>Check the markers, and take the copy. If that fails, go on as in row 5 or 6.</td></tr>
- *   <tr><td>8</td><td>Either log may have given records up, or the copy may lack markers. No
- *           operator is giving up records of this log.</td>
+ *   <tr><td>8</td><td>No give-up is running. One of the logs may have given records up earlier, or
+ *           the copy may lack markers.</td>
  *       <td>Check the commit markers, and take the copy. If that fails, go on as in row 6, or
  *           refuse.</td></tr>
  *   <tr><td>9</td><td>Any other copy, as between logs that were never compacted.</td>

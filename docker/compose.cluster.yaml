@@ -7,7 +7,7 @@ name: gofka-cluster
 
 x-node: &node
   image: gofka:${GOFKA_VERSION:-0.4.0}
-  build: {context: .., dockerfile: docker/Dockerfile}
+  pull_policy: never # gofka-controller1 builds it.
   stop_grace_period: 30s
 
 x-controller: &controller
@@ -58,6 +58,8 @@ x-broker-settings: &broker-settings
 services:
   gofka-controller1:
     <<: *controller
+    # Only here: some versions of Compose refuse to build one tag for several services.
+    build: {context: .., dockerfile: docker/Dockerfile}
     environment: {<<: *controller-settings, SERVER_NODE_ID: controller-1, SERVER_ID: 101, SERVER_ADDRESS: gofka-controller1}
     volumes: ["controller1:/var/lib/gofka"]
   gofka-controller2:

@@ -145,6 +145,18 @@ class ContainerFilesTest {
     }
   }
 
+  /** Some versions of Compose refuse to build one tag for several services. */
+  @ParameterizedTest
+  @ValueSource(strings = {ONE, CLUSTER, CLUSTER + " " + TIERED})
+  void onlyOneServiceBuildsTheImage(String files) {
+    List<String> builders =
+        ComposeFile.read(files.split(" ")).services().values().stream()
+            .filter(service -> service.values().containsKey("build"))
+            .map(Service::name)
+            .toList();
+    assertEquals(1, builders.size(), builders::toString);
+  }
+
   /** The manifests for Kubernetes name the image like that, too. */
   @ParameterizedTest
   @ValueSource(strings = {"docs/deploy.md", "docker/Dockerfile"})

@@ -1385,11 +1385,12 @@
           <includeBomSerialNumber>false</includeBomSerialNumber>
           <includeProvidedScope>false</includeProvidedScope>
           <outputFormat>json</outputFormat>
+          <outputName>${project.build.finalName}-cyclonedx</outputName>
         </configuration>
         <executions>
           <execution>
             <id>bill-of-materials</id>
-            <phase>deploy</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

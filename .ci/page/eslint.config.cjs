@@ -7,6 +7,12 @@ module.exports = [
   {
     files: ['webroot/**/*.{js,mjs}'],
     languageOptions: { globals: globals.browser },
+  },
+  {
+    files: ['src/main/npm/*.js', 'examples/node/*.js', 'src/test/resources/packages/*.mjs'],
+    languageOptions: { globals: globals.node },
+  },
+  {
     rules: {
       eqeqeq: ['error', 'smart'],
       'no-eval': 'error',

@@ -1,5 +1,5 @@
-# A tag such as v0.3.0, which has the version of the POM, becomes a release with its files, its chart, and its images for amd64 and arm64.
-# "Release" in CONTRIBUTING.md lists the variables and secrets with which images and libraries are also published.
+# A tag such as v0.3.0, which has the version of the POM, becomes a release with its files, its chart, its images for amd64 and arm64,
+# and its packages for each platform. "Release" in CONTRIBUTING.md lists the variables and secrets with which these are also published.
 name: Release
 
 on:
@@ -49,12 +49,64 @@ jobs:
           path: target/release
           retention-days: 7
 
+  # jlink makes a runtime for the platform on which it runs.
+  packages:
+    needs: files
+    strategy:
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.12'
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: release-amd64
+          path: target/release
+      - run: python .ci/pack "$JAVA_HOME" --input target/release
+      # Before the examples, whose dependencies could change the files.
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages-${{ matrix.os }}
+          path: target/packages
+          retention-days: 7
+      - name: Run the Python example
+        working-directory: examples/python
+        run: |
+          python -m pip install --requirement requirements.txt
+          python -m pip install --no-index --find-links ../../target/packages gofka
+          gofka --version
+          python -m pytest
+      - name: Run the Node.js example
+        working-directory: examples/node
+        run: |
+          npm ci --ignore-scripts
+          npm install --offline --no-save ../../target/packages/gofka-*-npm*.tgz
+          npm exec --offline -- gofka --version
+          npm test
+
   test:
     uses: ./.github/workflows/test.yml
 
   # The jobs that publish run none of the repository's code.
   publish:
-    needs: [arm64, test]
+    needs: [arm64, packages, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -69,6 +121,17 @@ jobs:
           path: release
       - run: sha256sum --check SHA256SUMS
         working-directory: release
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: packages-*
+          path: packages
+      - name: Add the packages
+        run: |
+          # Each platform has also made the two files that are the same for all.
+          mkdir all
+          for folder in packages/*; do mv "$folder"/* all; done
+          (cd all && sha256sum gofka*) >> release/SHA256SUMS
+          mv all/* release
       - name: Push the images
         if: vars.IMAGE != ''
         env:
@@ -87,7 +150,59 @@ jobs:
           gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --verify-tag --title "Gofka ${GITHUB_REF_NAME#v}" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
 
-  # Last, because Maven Central never takes a version back. Maven doesn't sign here, so that its plug-ins can't read the key.
+  # The last three jobs wait for the others, because their registries never take a version back.
+  npm:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions: {}
+    env:
+      WANTED: ${{ secrets.NPM_TOKEN != '' }}
+    steps:
+      - uses: actions/download-artifact@v8
+        if: env.WANTED == 'true'
+        with:
+          pattern: packages-*
+          path: packages
+      - name: Publish the packages
+        if: env.WANTED == 'true'
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: |
+          registry=$(npm config get registry)
+          npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
+          version=${GITHUB_REF_NAME#v}
+          if [[ $version = *-* ]]; then tag=next; else tag=latest; fi
+          # The package that depends on the others comes last. A second attempt leaves out what is there already.
+          for file in ./packages/*/gofka-*-npm-*.tgz ./packages/packages-ubuntu-24.04/gofka-*-npm.tgz; do
+            name=$(tar -xzOf "$file" package/package.json | jq --raw-output .name)
+            [ "$(npm view "$name@$version" version 2> /dev/null)" = "$version" ] || npm publish "$file" --access public --tag "$tag"
+          done
+
+  wheels:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions: {}
+    env:
+      WANTED: ${{ secrets.PYPI_TOKEN != '' }}
+    steps:
+      - uses: actions/download-artifact@v8
+        if: env.WANTED == 'true'
+        with:
+          pattern: packages-*
+          path: packages
+      - name: Publish the wheels
+        if: env.WANTED == 'true'
+        env:
+          TWINE_USERNAME: __token__
+          TWINE_PASSWORD: ${{ secrets.PYPI_TOKEN }}
+        # The wheel without a runtime comes last: pip takes it wherever the platform's wheel is missing.
+        run: |
+          pipx run twine==6.2.0 upload --non-interactive --skip-existing \
+            packages/*/gofka-*-py3-none-*_*.whl packages/packages-ubuntu-24.04/gofka-*-any.whl
+
+  # Maven doesn't sign here, so that its plug-ins can't read the key.
   libraries:
     needs: publish
     runs-on: ubuntu-24.04
@@ -111,8 +226,8 @@ jobs:
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
         run: |
           gpg --batch --import <<< "${MAVEN_GPG_KEY:?Set this secret to sign the libraries.}"
-          # Maven Central writes the lists of versions itself.
-          unzip -q release/gofka-*-maven-repository.zip -x '*/maven-metadata.xml*' -d bundle
+          # Maven Central writes the lists of versions itself. It limits the bytes per month, so it gets the jar for tests only as gofka-testing.
+          unzip -q release/gofka-*-maven-repository.zip -x '*/maven-metadata.xml*' 'io/gofka/gofka/*-testing.jar*' -d bundle
           cd bundle
           mapfile -t files < <(find io -type f ! -name '*.md5' ! -name '*.sha[0-9]*')
           for file in "${files[@]}"; do

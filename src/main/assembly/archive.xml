@@ -39,6 +39,9 @@
         <include>CONTRIBUTING.md</include>
         <include>docker/*.yaml</include>
         <include>docker/java-modules</include>
+        <include>examples/*/*.js</include>
+        <include>examples/*/*.json</include>
+        <include>examples/*/*.py</include>
         <include>examples/*/*.txt</include>
         <include>examples/*/README.md</include>
         <include>examples/*/pom.xml</include>

@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every example in Java, except for Spring, is part of the classes in {@code src/test/java/guide},
@@ -35,6 +37,27 @@ class JavaExamplesTest {
   @Test
   void everyExampleOfStreamsIsCompiled() throws IOException {
     assertCompiled("src/test/java/guide/streams", "docs/streams.md");
+  }
+
+  /** {@code PackagesIT} runs these projects, and the guide's example in Go. */
+  @ParameterizedTest
+  @CsvSource({"python, examples/python", "js, examples/node"})
+  void examplesOfTestsInOtherLanguagesAreFromTheirProjects(String language, Path project)
+      throws IOException {
+    StringBuilder sources = new StringBuilder();
+    try (Stream<Path> files = Files.list(project)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sources.append(withoutSpaces(Files.readString(file)));
+      }
+    }
+    List<String> examples =
+        Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$")
+            .matcher(Files.readString(Path.of("docs/test-clusters.md")))
+            .results()
+            .map(example -> example.group(1))
+            .toList();
+    assertEquals(2, examples.size());
+    examples.forEach(code -> assertTrue(sources.indexOf(withoutSpaces(code)) >= 0, code));
   }
 
   private static void assertCompiled(String folder, String... pages) throws IOException {

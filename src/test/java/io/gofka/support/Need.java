@@ -25,6 +25,7 @@ public enum Need {
   FISH(debian("fish")),
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
+  GO("Go. Run .ci/install --long"),
   GPG(debian("gpg and gpg-agent")),
   HELM(condaForge("kubernetes-helm")),
   IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
@@ -37,6 +38,7 @@ public enum Need {
   KUBERNETES(condaForge("kubernetes-server, kubernetes-client and etcd")),
   LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
   OPENSSL(debian("openssl")),
+  PACKAGE_EXAMPLES("pytest, Vitest and the clients of the examples. Run .ci/install"),
   PODMAN("podman with its helpers, and mmdebstrap. Run .ci/install as root"),
   PROMETHEUS(debian("prometheus")),
   RCLONE(condaForge("rclone")),
@@ -81,6 +83,11 @@ public enum Need {
           .toAbsolutePath();
   public static final Path LIBRDKAFKA_FOLDER =
       Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
+  public static final Path GO_PROGRAM = Path.of("target/programs/go/bin/go").toAbsolutePath();
+  public static final Path NODE_EXAMPLE_MODULES =
+      Path.of("target/programs/node-example/node_modules").toAbsolutePath();
+  public static final Path PYTHON_WITH_PYTEST =
+      Path.of("target/programs/python/bin/python").toAbsolutePath();
   public static final Path SCHEMA_CLIENT_MODULES =
       Path.of("target/programs/schema-clients/node_modules").toAbsolutePath();
   public static final String WINDOWS_JDK_FOLDER =
@@ -131,6 +138,7 @@ public enum Need {
       case FISH -> isOnPath("fish");
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
+      case GO -> Files.isExecutable(GO_PROGRAM);
       case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
       case HELM -> isOnPath("helm");
       case IDENTITY_PROVIDER ->
@@ -147,6 +155,10 @@ public enum Need {
               .allMatch(Need::isOnPath);
       case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
       case OPENSSL -> isOnPath("openssl");
+      case PACKAGE_EXAMPLES ->
+          isOnPath("npm")
+              && Files.isDirectory(NODE_EXAMPLE_MODULES)
+              && Files.isExecutable(PYTHON_WITH_PYTEST);
       case PODMAN -> isOnPath("podman") && isOnPath("mmdebstrap");
       case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
       case RCLONE -> isOnPath("rclone");

@@ -1,2 +1,2 @@
-/** One node as a process: its archive, start, limits, log and metrics. */
+/** One node as a process: its archive and packages, start, limits, log and metrics. */
 package io.gofka.system.node;

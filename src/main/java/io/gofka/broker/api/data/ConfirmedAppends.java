@@ -12,11 +12,15 @@ import io.gofka.log.replica.LeadershipClaim;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.metadata.image.PartitionImage;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /**
  * Keeps a former leader from misleading producers. A broker without a lease has the other replicas
@@ -34,8 +38,10 @@ import java.util.Optional;
 final class ConfirmedAppends {
   private final BrokerContext broker;
 
-  /** Completes when all earlier appends have gone to their shards, or were refused. */
-  private Future<?> earlierSent = Future.succeededFuture();
+  /** Requests that wait for their confirmations, or for an earlier request. */
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  private record Waiting(Future<?> confirmations, Promise<Void> turn) {}
 
   ConfirmedAppends(BrokerContext broker) {
     this.broker = broker;
@@ -46,19 +52,27 @@ final class ConfirmedAppends {
       List<PartitionAppend> appends,
       ShardRequests<PartitionAppend, AppendRecords, AppendResult> shards) {
     boolean isReplaced = broker.standing().get() == Standing.REPLACED;
-    if (!isReplaced && earlierSent.isComplete()) {
+    if (!isReplaced && waiting.isEmpty()) {
       return shards.ask(appends).compose(this::confirmGaps);
     }
     List<Future<Boolean>> outdated = new ArrayList<>();
     for (PartitionAppend append : appends) {
       outdated.add(isReplaced ? mayBeOutdated(append.partition()) : Future.succeededFuture(false));
     }
-    Future<Future<List<AppendResult>>> sent =
-        earlierSent
-            .transform(done -> Future.all(outdated))
-            .map(all -> appendConfirmed(appends, all.list(), shards));
-    earlierSent = sent;
-    return sent.compose(results -> results).compose(this::confirmGaps);
+    CompositeFuture confirmations = Future.all(outdated);
+    Promise<Void> turn = Promise.promise();
+    Future<List<AppendResult>> results =
+        turn.future().compose(now -> appendConfirmed(appends, confirmations.list(), shards));
+    waiting.add(new Waiting(confirmations, turn));
+    confirmations.onComplete(all -> sendConfirmed());
+    return results.compose(this::confirmGaps);
+  }
+
+  /** A loop, because a chain of thousands of futures would overflow the stack. */
+  private void sendConfirmed() {
+    while (!waiting.isEmpty() && waiting.element().confirmations().isComplete()) {
+      waiting.remove().turn().complete();
+    }
   }
 
   private Future<List<AppendResult>> appendConfirmed(

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -178,6 +179,22 @@ class FormerLeaderTest {
     late.complete(Verdict.CONFIRMED);
     TestLoop.await(Future.all(Future.all(waiting), Future.all(last)));
     assertEquals(List.of(0, 1, 2), appended);
+  }
+
+  @Test
+  void manyAppendsBehindALateConfirmationAreAllAnswered() throws Exception {
+    Promise<Verdict> late = loop.promise();
+    replicas = claim -> late.future();
+    announce(ImageAddresses.BROKER_REPLACED, true);
+    var first = loop.run(() -> Future.succeededFuture(List.of(send(0))));
+    announce(ImageAddresses.BROKER_REPLACED, false);
+    var later =
+        loop.run(
+            () -> Future.succeededFuture(Stream.generate(() -> send(1)).limit(10_000).toList()));
+
+    late.complete(Verdict.CONFIRMED);
+    TestLoop.await(Future.all(Future.all(first), Future.all(later)));
+    assertEquals(10_001, appended.size());
   }
 
   private Reply.Response metadata(MetadataRequest request) throws Exception {

@@ -116,6 +116,7 @@ final class ReplicationSimulation {
     workload.groupClients().stop();
     liveness.requireConvergence("after healing");
     workload.requireEqualLogs();
+    workload.stalls().requireEndOfAlerts();
   }
 
   /** All members are in one generation, which lasts, and commit how far they have come. */

@@ -186,10 +186,12 @@ final class SimulatedReplicas {
   /** As in a node, reads wait in the queue of the ordered disk tasks. */
   private Future<Object> work(String pool, Callable<Object> work) {
     Promise<Object> done = Promise.promise();
-    Runnable task = () -> turn(() -> SimulatedLoop.run(work, done));
+    Runnable task = () -> run(work, done, () -> {});
     switch (pool) {
       case "log-shard-0", "log-shard-0-unordered" -> {
-        orderedWork.add(new OrderedTask(task, pool.equals("log-shard-0")));
+        orderedWork.add(
+            new OrderedTask(
+                () -> run(work, done, this::endOrderedWork), pool.equals("log-shard-0")));
         if (orderedWork.size() == 1) {
           scheduleOrderedWork();
         }
@@ -205,13 +207,30 @@ final class SimulatedReplicas {
   private void scheduleOrderedWork() {
     broker.afterwards(
         workload.workMicros(broker, orderedWork.element().waitsForDisk()),
-        () -> {
-          orderedWork.element().action().run();
-          orderedWork.remove();
-          if (!orderedWork.isEmpty()) {
-            scheduleOrderedWork();
-          }
-        });
+        orderedWork.element().action());
+  }
+
+  private void endOrderedWork() {
+    orderedWork.remove();
+    if (!orderedWork.isEmpty()) {
+      scheduleOrderedWork();
+    }
+  }
+
+  private void run(Callable<Object> work, Promise<Object> done, Runnable afterwards) {
+    if (dead || !workload.stalls().hasSlowSyncs(broker)) {
+      turn(() -> SimulatedLoop.run(work, done));
+      afterwards.run();
+      return;
+    }
+    workload
+        .stalls()
+        .runWithSyncs(broker, workload.disk(broker), work)
+        .onComplete(
+            ended -> {
+              turn(() -> done.handle(ended));
+              afterwards.run();
+            });
   }
 
   private Future<Void> toLeader(ToLeader sent) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Disks that hang or crawl: alone, and among the faults of {@link ReplicationSimulation}. */
 @ExtendWith(QuietLogs.class)
 class StalledDiskSimulationTest {
-  private static final Seeds SEEDS = Seeds.of(1, 12, 30);
+  private static final Seeds SEEDS = Seeds.of(1, 12, 20);
+  private static final Seeds PRICE_SEEDS = Seeds.of(2, 24, 10);
   private static final int STALL_SESSIONS = 10;
 
   @Test
@@ -26,6 +27,11 @@ class StalledDiskSimulationTest {
       long withFencing = results.stream().filter(Result::hasFencedForADisk).count();
       assertTrue(withFencing >= SEEDS.count() / 4, "hardly any stalled broker was fenced");
     }
+  }
+
+  @Test
+  void stalledDiskPausesOnlyWhatWaitsForIt() {
+    SeedResult.checkAll(PRICE_SEEDS, StallPriceSimulation::run);
   }
 
   @ParameterizedTest

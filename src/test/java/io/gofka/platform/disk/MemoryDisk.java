@@ -51,6 +51,7 @@ public final class MemoryDisk implements Disk {
   private Action beforeWrite = () -> {};
   private boolean syncFails;
   private boolean syncing;
+  private long syncs;
   private boolean resident = true;
   private boolean hidesResidence;
   private int changesToLive;
@@ -86,6 +87,11 @@ public final class MemoryDisk implements Disk {
   @Override
   public boolean isSyncing() {
     return syncing;
+  }
+
+  /** How often a file or folder was synced. */
+  public long syncs() {
+    return syncs;
   }
 
   /** From now on no sync succeeds. */
@@ -445,6 +451,7 @@ public final class MemoryDisk implements Disk {
   public void syncFolder(String folder) throws IOException {
     live();
     requireFolder(folder);
+    syncs++;
     if (renamedFolders.stream().anyMatch(rename -> rename.from().equals(folder))) {
       syncFolder(ROOT); // Otherwise the earlier rename would later move this new folder's files.
     }
@@ -538,6 +545,7 @@ public final class MemoryDisk implements Disk {
       if (syncFails) {
         throw new IOException("the disk is broken");
       }
+      syncs++;
       content.data.sync();
     }
 

@@ -30,6 +30,7 @@ static void before_write(int descriptor) {
 
 static void before_sync(int descriptor) {
   while (applies("SYNCS_HANG", descriptor)) usleep(50000);
+  if (applies("SYNCS_TAKE_20_S", descriptor)) sleep(20);
 }
 
 #define REAL(name) ((__typeof__(&name)) dlsym(RTLD_NEXT, #name))
@@ -52,4 +53,9 @@ ssize_t writev(int descriptor, const struct iovec *parts, int count) {
 int fsync(int descriptor) {
   before_sync(descriptor);
   return REAL(fsync)(descriptor);
+}
+
+int fdatasync(int descriptor) {
+  before_sync(descriptor);
+  return REAL(fdatasync)(descriptor);
 }

@@ -13,6 +13,7 @@ import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DamageBatch;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.message.MeasureLogs;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ImageAddresses;
@@ -249,8 +250,23 @@ public final class GofkaNode implements RunningNode {
             context.bus(),
             directories.probedDisks(run.disks()),
             FileCalls::running,
+            this::longestAppendWaitMs,
             directories.dataPath(),
             DiskWatchVerticle.TICK_MS));
+  }
+
+  /** Every append of a node that is only a controller waits for a sync. */
+  private Future<Long> longestAppendWaitMs() {
+    if (!config.server().isBroker()) {
+      return Future.succeededFuture(Long.MAX_VALUE);
+    }
+    Future<Long> longest = Future.succeededFuture(0L);
+    for (int shard = 0; shard < shards().count(); shard++) {
+      var measured =
+          context.bus().request(LogAddresses.LOG_MEASURE.at(shard), MeasureLogs.WITHOUT_PARTITIONS);
+      longest = longest.compose(ms -> measured.map(it -> Math.max(ms, it.longestAppendWaitMs())));
+    }
+    return longest;
   }
 
   /** The keys in use, by listener or setting. */

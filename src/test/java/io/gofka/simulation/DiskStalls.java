@@ -1,6 +1,8 @@
 package io.gofka.simulation;
 
 import io.gofka.common.DiskHealth;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.MeasureLogs;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.watch.DiskAddresses;
@@ -145,7 +147,16 @@ final class DiskStalls {
               () -> runWithSyncs(broker, probed, probe).onComplete(done));
           return done.future();
         });
-    loop.start(new DiskWatchVerticle(bus, Map.of("/data", probed), List::of, "/data", tickMs()));
+    loop.start(
+        new DiskWatchVerticle(
+            bus,
+            Map.of("/data", probed),
+            List::of,
+            () ->
+                bus.request(LogAddresses.LOG_MEASURE.at(0), MeasureLogs.WITHOUT_PARTITIONS)
+                    .map(MeasureLogs.LogMeasures::longestAppendWaitMs),
+            "/data",
+            tickMs()));
   }
 
   private long tickMs() {

@@ -22,6 +22,7 @@ public enum Hunter implements LongConsumer {
   METADATA,
   FORMATION,
   REPLICATION,
+  STALLED_DISKS,
   LAST_COPY,
   REPAIR_DAY,
   /** Its seeds take the {@link NamedTests} in turn. */
@@ -51,6 +52,7 @@ public enum Hunter implements LongConsumer {
       case METADATA -> MetadataMutants.all();
       case FORMATION -> FormationMutants.all();
       case REPLICATION -> ReplicationMutants.all();
+      case STALLED_DISKS -> StallMutants.all();
       case LAST_COPY -> LastCopyMutants.all();
       case REPAIR_DAY -> LastCopyMutants.REPAIR_DAY;
       case ELECTION_TESTS -> ElectionMutants.all();
@@ -89,6 +91,7 @@ public enum Hunter implements LongConsumer {
         FaultSequence.run(seed, false).check();
         ReplicationSimulation.run(seed, false).check();
       }
+      case STALLED_DISKS -> StallPriceSimulation.run(seed, false).check();
       case LAST_COPY -> LastCopySimulation.run(seed, false).check();
       case REPAIR_DAY -> LastCopySimulation.runRepairDay(seed, false).check();
       case ELECTION_TESTS -> ElectionMutants.TESTS.check(seed);
@@ -133,6 +136,15 @@ public enum Hunter implements LongConsumer {
       case STREAMS -> Set.of("simulation", "streams");
       case RAFT, KILL_POINTS, METADATA, FORMATION -> Set.of("simulation", "metadata");
       case BALANCING -> Set.of("simulation", "metadata", "tools.balance", "balancing");
+      case STALLED_DISKS ->
+          Set.of(
+              "simulation",
+              "metadata",
+              "log",
+              "coordinator",
+              "broker",
+              "mirror",
+              "platform.disk.watch");
       case BACKUPS -> Set.of("simulation", "backup");
       case BUCKET_OWNERS -> Set.of("simulation", "metadata", "log", "node.recovery");
       default -> Set.of("simulation", "metadata", "log", "coordinator", "broker", "mirror");

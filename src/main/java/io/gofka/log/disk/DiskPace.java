@@ -86,6 +86,12 @@ public final class DiskPace {
     return hasDisk && ((oldest != null && oldest.isSlow(nowMs)) || (slow && nowMs < slowUntilMs));
   }
 
+  /** For how long the oldest write on a worker has been running; 0 without such a write. */
+  public long longestWriteMs(long nowMs) {
+    Write oldest = underWay.peek();
+    return oldest == null ? 0 : nowMs - oldest.beganMs;
+  }
+
   /** A write on the event loop has ended. */
   public void onLoopWrite(TopicIdPartition partition, int bytes, long beganMs, long endedMs) {
     loopBytes += bytes;

@@ -68,11 +68,13 @@ public enum MeasureLogs {
 
   /**
    * @param diskStalls whether worker threads write because the disk is slow
+   * @param longestAppendWaitMs for a write or sync that a worker thread is still doing
    * @param appendedBytes since the start
    */
   public record LogMeasures(
       List<DirectoryMeasures> directories,
       boolean diskStalls,
+      long longestAppendWaitMs,
       long appendedBytes,
       ReplicaMeasures replicas) {
     public LogMeasures {

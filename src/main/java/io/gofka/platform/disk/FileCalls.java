@@ -19,25 +19,34 @@ public final class FileCalls implements AutoCloseable {
    *
    * @param syncedBytes how much a sync may have to write to the device; 0 for a write
    */
-  public record Call(String file, long counterId, long number, long syncedBytes) {}
+  public record Call(String file, long counterId, long number, boolean isSync, long syncedBytes) {}
 
   private static final Set<FileCalls> OPEN = ConcurrentHashMap.newKeySet();
   private static final AtomicLong LAST_ID = new AtomicLong();
 
   private final long id = LAST_ID.incrementAndGet();
   private final Path file;
+  private final boolean isSync;
   private final long syncedBytes;
 
   /** Odd during a call. */
   private final AtomicLong count = new AtomicLong();
 
-  private FileCalls(Path file, long syncedBytes) {
+  private FileCalls(Path file, boolean isSync, long syncedBytes) {
     this.file = file;
+    this.isSync = isSync;
     this.syncedBytes = syncedBytes;
   }
 
-  static FileCalls open(Path file, long syncedBytes) {
-    FileCalls calls = new FileCalls(file, syncedBytes);
+  static FileCalls ofWrites(Path file) {
+    return open(new FileCalls(file, false, 0));
+  }
+
+  static FileCalls ofSync(Path file, long syncedBytes) {
+    return open(new FileCalls(file, true, syncedBytes));
+  }
+
+  private static FileCalls open(FileCalls calls) {
     OPEN.add(calls);
     return calls;
   }
@@ -49,7 +58,12 @@ public final class FileCalls implements AutoCloseable {
       long number = calls.count.getOpaque();
       if (number % 2 == 1) {
         running.add(
-            new Call(calls.file.normalize().toString(), calls.id, number, calls.syncedBytes));
+            new Call(
+                calls.file.normalize().toString(),
+                calls.id,
+                number,
+                calls.isSync,
+                calls.syncedBytes));
       }
     }
     return running;

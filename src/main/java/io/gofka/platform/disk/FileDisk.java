@@ -412,7 +412,7 @@ public final class FileDisk implements Disk {
   }
 
   void force(FileChannel channel, Path path, long unsyncedBytes) throws IOException {
-    try (FileCalls sync = FileCalls.open(path, unsyncedBytes)) {
+    try (FileCalls sync = FileCalls.ofSync(path, unsyncedBytes)) {
       sync.begin();
       runAsSync(() -> channel.force(true));
     }

@@ -50,7 +50,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     this.reserveUse = reserveUse;
     this.channel = channel;
     this.writable = writable;
-    this.writes = FileCalls.open(path, 0);
+    this.writes = FileCalls.ofWrites(path);
   }
 
   /** The file system may be writable again; if not, this fails like a write. */

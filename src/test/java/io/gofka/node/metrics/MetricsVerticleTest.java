@@ -90,7 +90,7 @@ class MetricsVerticleTest {
 
   private LogMeasures measures() {
     var directory = new DirectoryMeasures("/data", offline, Map.of(Condition.SERVING, 7), 42);
-    return new LogMeasures(List.of(directory), false, 99, ReplicaMeasures.NONE);
+    return new LogMeasures(List.of(directory), false, 0, 99, ReplicaMeasures.NONE);
   }
 
   private HttpResponse<String> ask(String method, String path) throws Exception {

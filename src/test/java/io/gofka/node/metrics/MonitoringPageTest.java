@@ -43,7 +43,7 @@ class MonitoringPageTest {
   void pageExplainsEveryMetricAsTheNodeDoes() {
     DirectoryMeasures directory =
         new DirectoryMeasures("/a", false, Map.of(Condition.SERVING, 1), 1);
-    LogMeasures shard = new LogMeasures(List.of(directory), false, 0, ReplicaMeasures.NONE);
+    LogMeasures shard = new LogMeasures(List.of(directory), false, 0, 0, ReplicaMeasures.NONE);
     Requests requests = new Requests("Produce", 1, 1, 1, 0, new LatencyAmounts().now());
     Traffic loop = new Traffic(List.of(requests), 1, List.of());
     var quotas =

@@ -43,8 +43,8 @@ class NodeMetricsTest {
   void shardsCountTheirPartitionsTogetherAndTheWorstLagIsTold() {
     List<LogMeasures> shards =
         List.of(
-            new LogMeasures(List.of(), false, 0, new ReplicaMeasures(3, 5, 1, 0, 17, 1_000, 10)),
-            new LogMeasures(List.of(), false, 0, new ReplicaMeasures(2, 4, 1, 1, 5, 500, 20)));
+            new LogMeasures(List.of(), false, 0, 0, new ReplicaMeasures(3, 5, 1, 0, 17, 1_000, 10)),
+            new LogMeasures(List.of(), false, 0, 0, new ReplicaMeasures(2, 4, 1, 1, 5, 500, 20)));
     String text = NodeMetrics.text(shards, List.of(), JVM);
     assertHas(text, "gofka_partitions_led 5");
     assertHas(text, "gofka_partitions_followed 9");
@@ -125,6 +125,6 @@ class NodeMetricsTest {
   }
 
   private static LogMeasures shard(DirectoryMeasures directory, boolean stalls, long bytes) {
-    return new LogMeasures(List.of(directory), stalls, bytes, ReplicaMeasures.NONE);
+    return new LogMeasures(List.of(directory), stalls, 0, bytes, ReplicaMeasures.NONE);
   }
 }

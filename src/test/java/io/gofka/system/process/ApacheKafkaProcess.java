@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -23,6 +24,7 @@ public final class ApacheKafkaProcess extends BrokerProcess {
   private final int controllerPort;
   private final Path config;
   private final String classPath;
+  private Map<String, String> environment = Map.of();
 
   public ApacheKafkaProcess(BrokerSettings settings) {
     this(settings, Java.testClassPath());
@@ -34,6 +36,17 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     this.classPath = classPath;
     this.controllerPort = settings.place().map(ClusterPlace::port).orElseGet(Ports::free);
     this.config = folder.resolve("server.properties");
+  }
+
+  static ApacheKafkaProcess withEnvironment(BrokerSettings settings, Map<String, String> added) {
+    var kafka = new ApacheKafkaProcess(settings);
+    kafka.environment = added;
+    return kafka;
+  }
+
+  @Override
+  Map<String, String> environment() {
+    return environment;
   }
 
   /** A controller of a quorum whose voters can be changed, as Gofka's can. */

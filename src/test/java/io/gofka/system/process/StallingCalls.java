@@ -15,6 +15,7 @@ public final class StallingCalls {
   public enum Stall {
     WRITES_HANG,
     SYNCS_HANG,
+    SYNCS_TAKE_20_S,
     WRITES_TAKE_4_S
   }
 
@@ -34,8 +35,10 @@ public final class StallingCalls {
   }
 
   public Broker node(BrokerSettings settings) {
-    return new GofkaProcess(
-        settings, Map.of("LD_PRELOAD", library, "STALLING_RULES", folder.toString()));
+    var environment = Map.of("LD_PRELOAD", library, "STALLING_RULES", folder.toString());
+    return Broker.testsApacheKafka()
+        ? ApacheKafkaProcess.withEnvironment(settings, environment)
+        : new GofkaProcess(settings, environment);
   }
 
   /**

@@ -72,6 +72,11 @@ public final class ShardWrites {
     return pace.isSlow(loop.nowMs());
   }
 
+  /** For how long the oldest append has been waiting for a worker's write or sync. */
+  public long longestWaitMs() {
+    return pace.longestWriteMs(loop.nowMs());
+  }
+
   /**
    * Writes. The caller has called {@code AppendQueue.beginWriting}; this class ends the write, and
    * then reports the result to {@code write}.

@@ -82,6 +82,7 @@ public final class ShardMeasurement {
     return new LogMeasures(
         measured,
         writes.isDiskSlow(),
+        writes.longestWaitMs(),
         leading.appendedBytes(),
         replicas.plus(replication.measureTransfers()));
   }

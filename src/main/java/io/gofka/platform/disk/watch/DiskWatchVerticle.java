@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -41,26 +42,31 @@ public final class DiskWatchVerticle extends BusVerticle {
   private final Map<String, Disk> disks;
   private final String dataDirectory;
   private final Supplier<List<Call>> runningCalls;
+  private final Supplier<Future<Long>> longestAppendWaitMs;
   private final long tickMs;
   private final Pool probes;
   private final SortedMap<String, DiskWatch> watches = new TreeMap<>();
   private DiskStates announced = DiskStates.NONE;
   private VertxLoop loop;
+  private boolean isAsking;
 
   /**
    * @param disks where the probes write, by the path of the data or log directory
    * @param runningCalls may include calls outside these directories
+   * @param longestAppendWaitMs for a write or sync that is still running; asked only in a stall
    */
   public DiskWatchVerticle(
       Bus bus,
       Map<String, Disk> disks,
       Supplier<List<Call>> runningCalls,
+      Supplier<Future<Long>> longestAppendWaitMs,
       String dataDirectory,
       long tickMs) {
     super(bus);
     this.disks = Map.copyOf(disks);
     this.dataDirectory = dataDirectory;
     this.runningCalls = runningCalls;
+    this.longestAppendWaitMs = longestAppendWaitMs;
     this.tickMs = tickMs;
     this.probes = Pool.background("disk-probe", disks.size());
     disks.keySet().forEach(directory -> watches.put(directory, new DiskWatch()));
@@ -89,8 +95,27 @@ public final class DiskWatchVerticle extends BusVerticle {
             probe(disks.get(directory), watch);
           }
           watch.onCalls(calls.getOrDefault(Optional.of(directory), List.of()));
+          if (watch.needsAppendWait()) {
+            askForAppendWait();
+          }
         });
     maybeAnnounce();
+  }
+
+  /** No answer comes while a write blocks a log shard; that write is among the running calls. */
+  private void askForAppendWait() {
+    if (!isAsking) {
+      isAsking = true;
+      longestAppendWaitMs
+          .get()
+          .otherwise(0L)
+          .onSuccess(
+              waitMs -> {
+                isAsking = false;
+                watches.values().forEach(watch -> watch.onAppendWait(waitMs / tickMs));
+                maybeAnnounce();
+              });
+    }
   }
 
   /** A log directory may lie inside the data directory. */
@@ -101,20 +126,31 @@ public final class DiskWatchVerticle extends BusVerticle {
   }
 
   private void probe(Disk disk, DiskWatch watch) {
-    loop.work(
-        probes,
-        () -> writeAndSync(disk),
-        synced -> onProbed(watch),
+    Consumer<Throwable> failed =
         failure -> {
           // The logs handle a full or failed disk, when their own writes fail.
           LOG.debug("The probe of {} has failed: {}", disk.description(), failure.toString());
           onProbed(watch);
-        });
+        };
+    loop.work(
+        probes,
+        () -> write(disk),
+        written -> {
+          watch.onProbeWritten();
+          loop.work(probes, () -> sync(disk), synced -> onProbed(watch), failed);
+        },
+        failed);
   }
 
-  private static boolean writeAndSync(Disk disk) throws IOException {
+  private static boolean write(Disk disk) throws IOException {
     try (DiskFile file = disk.openToWrite(PROBE_FILE)) {
       file.write(Unpooled.wrappedBuffer(new byte[1]), 0, 1, 0);
+    }
+    return true;
+  }
+
+  private static boolean sync(Disk disk) throws IOException {
+    try (DiskFile file = disk.openToWrite(PROBE_FILE)) {
       file.sync();
     }
     return true;
@@ -148,6 +184,10 @@ public final class DiskWatchVerticle extends BusVerticle {
                         "The disk of {} {}{}",
                         directory,
                         health.predicate(),
-                        watches.get(directory).hungFile().map(file -> ", in " + file).orElse("")));
+                        watches
+                            .get(directory)
+                            .stalledFile()
+                            .map(file -> ", in " + file)
+                            .orElse("")));
   }
 }

@@ -12,6 +12,9 @@
  * <ul>
  *   <li>The probe is one byte in the file {@code .probe}, in each log directory and in the data
  *       directory. A sync gets an extra second for each 4 MiB before it counts as hung.
+ *   <li>A sync of 15 s counts as hung only if an append has waited 10 s for a disk of the node, or
+ *       if the node is only a controller. Otherwise the disk crawls, until the sync has taken two
+ *       minutes.
  *   <li>At most one broker a minute is fenced. A broker whose disk only crawls returns early if a
  *       partition needs it.
  *   <li>The fenced broker disconnects the clients that wait for its disk.

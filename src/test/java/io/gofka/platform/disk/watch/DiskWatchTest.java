@@ -6,6 +6,8 @@ import static io.gofka.common.DiskHealth.QUICK;
 import static io.gofka.common.DiskHealth.RECOVERING;
 import static io.gofka.common.DiskHealth.SLOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.DiskHealth;
 import io.gofka.platform.disk.FileCalls.Call;
@@ -17,9 +19,13 @@ class DiskWatchTest {
   private final DiskWatch watch = new DiskWatch();
   private final List<DiskHealth> states = new ArrayList<>(List.of(QUICK));
   private int probes;
+  private List<Call> calls = List.of();
 
   /** For how many ticks the running probe has lasted; negative while there is none. */
   private int probeAge = -1;
+
+  /** Whether a probe spends its time in the sync, and not in the write. */
+  private boolean writesAreQuick;
 
   /** Lets ticks pass, on a disk whose probes end when they have lasted for {@code probeTicks}. */
   private void pass(int ticks, int probeTicks) {
@@ -28,9 +34,13 @@ class DiskWatchTest {
         assertEquals(-1, probeAge, "two probes at a time");
         probes++;
         probeAge = 0;
+        if (writesAreQuick) {
+          watch.onProbeWritten();
+        }
       } else if (probeAge >= 0) {
         probeAge++;
       }
+      watch.onCalls(calls);
       noteState();
       if (probeAge >= probeTicks) {
         probeAge = -1;
@@ -115,10 +125,50 @@ class DiskWatchTest {
   }
 
   private void passWithCall(int ticks, long number, long syncedBytes) {
-    for (int i = 0; i < ticks; i++) {
-      pass(1, 0);
-      watch.onCalls(List.of(new Call("segment", 1, number, syncedBytes)));
-    }
+    calls = List.of(new Call("segment", 1, number, syncedBytes > 0, syncedBytes));
+    pass(ticks, 0);
+    calls = List.of();
+  }
+
+  @Test
+  void slowSyncsThatNoAppendAwaitsCountAsCrawling() {
+    writesAreQuick = true;
+    pass(100, 20);
+    watch.onAppendWait(DiskWatch.AWAITED_TICKS - 1);
+    pass(1_000, 119);
+    assertEquals(List.of(QUICK, SLOW, CRAWLING), states);
+  }
+
+  @Test
+  void syncThatDoesNotEndHangsAfterTwoMinutes() {
+    writesAreQuick = true;
+    hang(120);
+    assertEquals(CRAWLING, watch.health());
+    hang(1);
+    assertEquals(HUNG, watch.health());
+  }
+
+  @Test
+  void slowSyncsHangUntilTheirEndOnceAnAppendHasWaited() {
+    writesAreQuick = true;
+    pass(10, 20);
+    assertFalse(watch.needsAppendWait());
+    pass(1, 20);
+    assertTrue(watch.needsAppendWait());
+    watch.onAppendWait(DiskWatch.AWAITED_TICKS);
+    pass(100, 20);
+    pass(70, 0);
+    pass(100, 20);
+    assertEquals(List.of(QUICK, SLOW, HUNG, RECOVERING, QUICK, SLOW, CRAWLING), states);
+  }
+
+  @Test
+  void slowSyncOfOneFileHangsOnlyIfAnAppendWaits() {
+    passWithCall(20, 1, 1);
+    assertEquals(CRAWLING, watch.health());
+    assertTrue(watch.needsAppendWait());
+    watch.onAppendWait(DiskWatch.AWAITED_TICKS);
+    assertEquals(HUNG, watch.health());
   }
 
   @Test
@@ -128,7 +178,6 @@ class DiskWatchTest {
     passWithCall(1, 1, 0);
     assertEquals(HUNG, watch.health());
     passWithCall(100, 1, 0);
-    watch.onCalls(List.of());
     pass(60, 0);
     assertEquals(List.of(QUICK, SLOW, HUNG, RECOVERING, QUICK), states);
   }
@@ -146,6 +195,8 @@ class DiskWatchTest {
     passWithCall(257, 1, 1 << 30);
     assertEquals(List.of(QUICK), states);
     passWithCall(15, 1, 1 << 30);
+    assertEquals(CRAWLING, watch.health());
+    watch.onAppendWait(DiskWatch.AWAITED_TICKS);
     assertEquals(HUNG, watch.health());
   }
 }

@@ -15,6 +15,7 @@ import io.gofka.client.security.Secrets;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Contexts;
 import io.gofka.metadata.decision.MirrorDecisions;
 import io.gofka.mirror.login.KerberosSourceLogin;
 import io.gofka.mirror.login.LoginMachine;
@@ -33,7 +34,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -117,14 +117,15 @@ public final class SourceClients {
 
   /** Asks once: a source that expects a login closes every connection at this request. */
   private static Future<String> clusterId(Cluster source) {
-    return source
-        .askOnce(
-            new Call<>(
-                ApiKey.METADATA,
-                version -> new MetadataRequest().allowAutoTopicCreation(version < 4),
-                MetadataResponse.class))
-        .map(answer -> Objects.requireNonNullElse(answer.clusterId(), ""))
-        .timeout(MAX_PROBE_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            source
+                .askOnce(
+                    new Call<>(
+                        ApiKey.METADATA,
+                        version -> new MetadataRequest().allowAutoTopicCreation(version < 4),
+                        MetadataResponse.class))
+                .map(answer -> Objects.requireNonNullElse(answer.clusterId(), "")),
+            MAX_PROBE_MS)
         .eventually(source::close);
   }
 

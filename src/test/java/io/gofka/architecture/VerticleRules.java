@@ -9,8 +9,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.gofka.common.internals.Contexts;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
+import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 
 /** How verticles are named, and how they use the bus. */
@@ -44,6 +46,16 @@ final class VerticleRules {
           .areAssignableTo(io.vertx.core.VerticleBase.class)
           .should()
           .haveSimpleNameEndingWith("Verticle");
+
+  /** The timeout of a future without a context fires outside the event loop. */
+  @ArchTest
+  static final ArchRule TIMEOUTS_OF_FUTURES_COME_FROM_CONTEXTS =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Contexts.class)
+          .should()
+          .callMethodWhere(
+              target(owner(assignableTo(Future.class))).and(target(nameMatching("timeout"))));
 
   private VerticleRules() {}
 }

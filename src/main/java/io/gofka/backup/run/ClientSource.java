@@ -12,6 +12,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.internals.Contexts;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.copy.ClientSourceLogs;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -134,9 +134,7 @@ public final class ClientSource implements BackupSource {
     Map<Integer, HoldCommitsResponse> answers = new TreeMap<>();
     Function<Integer, Future<?>> ask =
         broker ->
-            calls
-                .send(broker, Call.<HoldCommitsResponse>of(request))
-                .timeout(waitMs, TimeUnit.MILLISECONDS)
+            Contexts.timeout(calls.send(broker, Call.<HoldCommitsResponse>of(request)), waitMs)
                 .otherwise(ClientSource::unanswered)
                 .onSuccess(answer -> answers.put(broker, answer));
     return await(() -> Future.all(brokers.stream().map(ask).toList()).map(answers));

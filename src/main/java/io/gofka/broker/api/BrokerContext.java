@@ -3,6 +3,7 @@ package io.gofka.broker.api;
 import io.gofka.broker.api.audit.RequestAudit;
 import io.gofka.broker.api.cluster.EndpointType;
 import io.gofka.common.ApiException;
+import io.gofka.common.internals.Contexts;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
@@ -18,7 +19,6 @@ import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -92,8 +92,7 @@ public record BrokerContext(
    * before it takes in a new image that arrives at the same time.
    */
   public Future<Void> imageDelivered() {
-    return bus.delivered(ImageAddresses.METADATA_CHANGED)
-        .timeout(MAX_DELIVERY_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(bus.delivered(ImageAddresses.METADATA_CHANGED), MAX_DELIVERY_MS)
         .otherwiseEmpty();
   }
 

@@ -3,6 +3,7 @@ package io.gofka.broker.validation;
 import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.internals.Contexts;
 import io.gofka.coordinator.schema.NodeRegistry;
 import io.gofka.log.message.ContentCheck;
 import io.gofka.platform.bus.Bus;
@@ -14,7 +15,6 @@ import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Owns a broker's caches and worker threads for validation, and creates them at the first use. */
@@ -71,8 +71,7 @@ public final class ValidationVerticle extends BusVerticle implements ContentChec
   private static <T> Future<T> inTime(Future<T> answer) {
     return answer.isComplete()
         ? answer
-        : answer
-            .timeout(MAX_LOOKUP_MS, TimeUnit.MILLISECONDS)
+        : Contexts.timeout(answer, MAX_LOOKUP_MS)
             .recover(
                 cause ->
                     cause instanceof TimeoutException

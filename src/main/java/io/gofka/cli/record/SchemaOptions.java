@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
+import io.gofka.common.internals.Contexts;
 import io.gofka.schema.Version;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.LineSchemas;
@@ -11,7 +12,6 @@ import io.gofka.tools.inspect.DataFormat;
 import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -162,16 +162,20 @@ final class SchemaOptions {
     String hint =
         "the value is sent as plain JSON, but there is a subject %s: add --value-schema to encode it, or --value-format json to send it as it is"
             .formatted(subject);
-    return registry
-        .find(connection, tools, true)
-        .compose(
-            found ->
-                found
-                    .map(
-                        schemas ->
-                            schemas.registry().versions(subject, false).map(Optional.of(hint)))
-                    .orElse(Future.succeededFuture(Optional.empty())))
-        .timeout(MAX_HINT_WAIT_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            registry
+                .find(connection, tools, true)
+                .compose(
+                    found ->
+                        found
+                            .map(
+                                schemas ->
+                                    schemas
+                                        .registry()
+                                        .versions(subject, false)
+                                        .map(Optional.of(hint)))
+                            .orElse(Future.succeededFuture(Optional.empty()))),
+            MAX_HINT_WAIT_MS)
         .otherwise(Optional.empty());
   }
 }

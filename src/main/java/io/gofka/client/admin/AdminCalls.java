@@ -14,6 +14,7 @@ import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.internals.Contexts;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.MetadataRequest;
@@ -24,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -114,11 +114,7 @@ public final class AdminCalls {
               var asked = brokers.stream().map(broker -> send(broker.nodeId(), call)).toList();
               long waitMs = call.waitMs() + MAX_STRAGGLE_MS;
               return Future.any(asked)
-                  .compose(
-                      first ->
-                          Future.join(asked)
-                              .timeout(waitMs, TimeUnit.MILLISECONDS)
-                              .otherwiseEmpty())
+                  .compose(first -> Contexts.waitFor(Future.join(asked), waitMs))
                   .map(
                       all -> asked.stream().filter(Future::succeeded).map(Future::result).toList());
             });

@@ -3,13 +3,13 @@ package io.gofka.cluster.rpc;
 import com.google.protobuf.MessageLite;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Contexts;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -80,7 +80,7 @@ record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
 
   private Future<G> send(NodeLinks links, int brokerId, F request) {
     Future<G> reply = links.toBroker(brokerId).compose(to -> send(to, request));
-    return timeout.includesConnecting ? reply.timeout(timeout.ms, TimeUnit.MILLISECONDS) : reply;
+    return timeout.includesConnecting ? Contexts.timeout(reply, timeout.ms) : reply;
   }
 
   private Future<G> send(NodeConnection to, F request) {

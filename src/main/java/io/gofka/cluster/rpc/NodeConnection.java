@@ -15,6 +15,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.raft.NodeStatus;
 import io.netty.channel.ConnectTimeoutException;
@@ -172,7 +173,7 @@ public final class NodeConnection {
             .setPort(address.port())
             .setConnectTimeout(timeoutMs);
     Future<HttpClientConnection> connected = agent.connect(options);
-    Future<HttpClientConnection> inTime = connected.timeout(timeoutMs, TimeUnit.MILLISECONDS);
+    Future<HttpClientConnection> inTime = Contexts.timeout(connected, timeoutMs);
     inTime.onFailure(late -> connected.onSuccess(HttpClientConnection::close));
     return inTime;
   }

@@ -7,6 +7,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.FutureInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.WorkerPool;
 import java.util.concurrent.ExecutorService;
@@ -68,8 +69,22 @@ public final class Contexts {
   }
 
   /**
-   * Succeeds on the caller's context when {@code awaited} has ended, or after {@code maxWaitMs}. If
-   * a future has no context, its own timeout fires on a thread of Netty.
+   * As {@link Future#timeout}, but a future without a context times out on the caller's context,
+   * and not on a thread of Netty. A chain has no context if it begins with a joined or a completed
+   * future.
+   */
+  public static <T> Future<T> timeout(Future<T> awaited, long maxWaitMs) {
+    if (awaited.isComplete()
+        || (awaited instanceof FutureInternal<T> own && own.context() != null)) {
+      return awaited.timeout(maxWaitMs, TimeUnit.MILLISECONDS);
+    }
+    Promise<T> ended = callersPromise();
+    awaited.onComplete(ended);
+    return ended.future().timeout(maxWaitMs, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Succeeds on the caller's context when {@code awaited} has ended, or after {@code maxWaitMs}.
    */
   public static Future<Void> waitFor(Future<?> awaited, long maxWaitMs) {
     Promise<Void> ended = callersPromise();

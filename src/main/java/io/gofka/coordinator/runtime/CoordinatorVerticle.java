@@ -8,6 +8,7 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.internals.Contexts;
 import io.gofka.coordinator.runtime.RuntimeAddresses.MemoryUsed;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -342,9 +342,9 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   public Future<?> stop() {
     led.values().forEach(one -> one.coordinator.close(ErrorCode.NOT_COORDINATOR));
     Future<?> appended =
-        Future.join(led.values().stream().map(one -> one.coordinator.lastAppend()).toList())
-            .timeout(MAX_APPEND_WAIT_MS, TimeUnit.MILLISECONDS)
-            .otherwiseEmpty();
+        Contexts.waitFor(
+            Future.join(led.values().stream().map(one -> one.coordinator.lastAppend()).toList()),
+            MAX_APPEND_WAIT_MS);
     led.clear();
     return super.stop().eventually(() -> appended);
   }

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.gofka.platform.security.audit.AuditEntry;
 import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -102,8 +102,7 @@ public final class CallsShell {
     } catch (RuntimeException refused) {
       answer = Future.failedFuture(refused);
     }
-    return answer
-        .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(answer, TIMEOUT_MS)
         .recover(cause -> Future.failedFuture(refusal(call, cause)))
         .andThen(result -> record(call, request, caller, (Refused) result.cause()));
   }

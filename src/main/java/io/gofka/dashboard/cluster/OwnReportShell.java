@@ -4,6 +4,7 @@ import io.gofka.cluster.rpc.report.ReportAsked;
 import io.gofka.cluster.rpc.report.ReportFrame;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /**
@@ -112,10 +112,7 @@ final class OwnReportShell {
       report.rest();
       return;
     }
-    report
-        .read(interests, nowMs())
-        .timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
-        .onComplete(done -> answer());
+    Contexts.timeout(report.read(interests, nowMs()), PATIENCE_MS).onComplete(done -> answer());
   }
 
   private void answer() {

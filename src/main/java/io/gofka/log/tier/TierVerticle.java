@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -254,7 +253,7 @@ public final class TierVerticle extends ImageVerticle {
     Future<?> checked =
         query.equals(MeasureTiers.UNCHECKED)
             ? Future.succeededFuture()
-            : check.timeout(CHECK_WAIT_MS, TimeUnit.MILLISECONDS);
+            : Contexts.timeout(check, CHECK_WAIT_MS);
     String silent = "The bucket doesn't answer within 3 seconds: check its server and the network.";
     return checked.transform(
         done -> {

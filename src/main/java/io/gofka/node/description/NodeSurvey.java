@@ -5,6 +5,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.protocol.Wire;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Answers one DescribeNodes: asks the nodes for their descriptions, and compares their clocks. */
@@ -114,8 +114,7 @@ final class NodeSurvey {
   private Future<DescribedNode> askAndTime(Member member, boolean withDetails) {
     long sentAtMs = Clock.SYSTEM.timestampMs();
     long beganMs = Clock.SYSTEM.nowMs();
-    return ask(member, withDetails)
-        .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(ask(member, withDetails), timeoutMs)
         .map(
             node -> {
               long oneWayMs = Math.max(0, Clock.SYSTEM.nowMs() - beganMs - node.durationMs()) / 2;

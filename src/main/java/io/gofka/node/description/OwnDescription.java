@@ -11,6 +11,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
@@ -38,7 +39,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** Describes this node. */
 final class OwnDescription {
@@ -164,9 +164,7 @@ final class OwnDescription {
         context
             .executeBlocking(ThreadDump::text, false)
             .map(threads -> node.threads(bytes(threads))),
-        new ScrapeShell(context, bus, http.metrics())
-            .text()
-            .timeout(METRICS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        Contexts.timeout(new ScrapeShell(context, bus, http.metrics()).text(), METRICS_TIMEOUT_MS)
             .otherwise(cause -> "# A part of the node doesn't answer: " + cause + "\n")
             .map(metrics -> node.metrics(bytes(metrics))));
   }

@@ -1,6 +1,7 @@
 package io.gofka.node.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.gofka.common.internals.Contexts;
 import io.gofka.common.tls.FileTls;
 import io.gofka.node.metrics.ResourceMetrics.OpenFiles;
 import io.gofka.platform.bus.Address;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Measures disks, certificates, logins and open files for each scrape. */
@@ -68,9 +68,8 @@ public final class ResourcesVerticle extends BusVerticle {
     List<Future<?>> all = new ArrayList<>();
     directories.forEach(directory -> all.add(measureDisk(directory)));
     Future<Optional<OpenFiles>> files = vertx.executeBlocking(ResourcesVerticle::openFiles, false);
-    return Future.join(all)
-        .timeout(DISK_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .transform(measured -> files)
+    return Contexts.waitFor(Future.join(all), DISK_TIMEOUT_MS)
+        .compose(measured -> files)
         .map(
             open ->
                 new ResourceMetrics(

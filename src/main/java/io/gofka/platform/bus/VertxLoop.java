@@ -175,9 +175,7 @@ public final class VertxLoop implements Loop {
       if (pool.kind() != Pool.Kind.BACKGROUND || outstanding == 0) {
         return executor.close();
       }
-      return drain()
-          .timeout(MAX_CLOSING_MS, TimeUnit.MILLISECONDS)
-          .transform(ended -> executor.close());
+      return Contexts.timeout(drain(), MAX_CLOSING_MS).transform(ended -> executor.close());
     }
 
     private Future<Void> drain() {

@@ -26,7 +26,6 @@ import io.vertx.core.net.ProxyOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a request to the server that answered last, and to each other one while they fail
@@ -188,14 +187,16 @@ final class RegistryConnection implements Transport {
 
   private Future<Object> exchange(Server server, Connected route, Request request) {
     HttpClientRequest open = route.open();
-    return request
-        .body
-        .map(body -> open.send(body.toBuffer()))
-        .orElseGet(open::send)
-        .compose(
-            response ->
-                body(response).map(body -> json(server, route, response.statusCode(), body)))
-        .timeout(address.timeoutMs(), TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            request
+                .body
+                .map(body -> open.send(body.toBuffer()))
+                .orElseGet(open::send)
+                .compose(
+                    response ->
+                        body(response)
+                            .map(body -> json(server, route, response.statusCode(), body))),
+            address.timeoutMs())
         .onFailure(
             cause -> {
               if (!(cause instanceof RegistryException)) {

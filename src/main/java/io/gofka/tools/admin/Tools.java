@@ -16,6 +16,7 @@ import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
+import io.gofka.common.internals.Contexts;
 import io.gofka.protocol.ApiMessage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -257,9 +257,7 @@ public final class Tools {
         .uniWithCause(
             () -> {
               Cluster single = new Cluster(cluster.loop(), List.of(address), cluster.settings());
-              return question
-                  .apply(single)
-                  .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+              return Contexts.timeout(question.apply(single), limit.toMillis())
                   .eventually(single::close);
             });
   }

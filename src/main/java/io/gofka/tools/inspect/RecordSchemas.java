@@ -3,6 +3,7 @@ package io.gofka.tools.inspect;
 import io.gofka.client.Header;
 import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.common.Clock;
+import io.gofka.common.internals.Contexts;
 import io.gofka.schema.Envelope;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -155,10 +155,9 @@ public final class RecordSchemas {
       return Future.succeededFuture();
     }
     long begunMs = clock.nowMs();
-    return cache()
-        .compose(schemas -> lookUp(schemas, data))
-        .timeout(
-            data.isDoubtful() ? Math.min(waitMs, DEFAULT_WAIT_MS) : waitMs, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            cache().compose(schemas -> lookUp(schemas, data)),
+            data.isDoubtful() ? Math.min(waitMs, DEFAULT_WAIT_MS) : waitMs)
         .andThen(done -> onAnswer(data, done.result(), done.cause(), begunMs))
         .<Void>mapEmpty()
         .otherwiseEmpty();

@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The lag of the groups that this broker coordinates, for its metrics. It is calculated as in
@@ -108,8 +107,9 @@ public final class OwnLagsShell {
   private Future<Void> takeShareStarts(List<String> groupIds) {
     List<DescribeShareOffsets.Query> queries =
         groupIds.stream().map(id -> new DescribeShareOffsets.Query(id, Optional.empty())).toList();
-    return bus.request(GroupAddresses.SHARE_GROUP_OFFSETS, new DescribeShareOffsets(queries))
-        .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            bus.request(GroupAddresses.SHARE_GROUP_OFFSETS, new DescribeShareOffsets(queries)),
+            MAX_OFFSETS_WAIT_MS)
         .otherwise(List.of())
         .map(
             results -> {
@@ -132,9 +132,10 @@ public final class OwnLagsShell {
   /** Some partitions after the others, so that the leader serves its clients in between. */
   private Future<Void> ask(BrokerImage leader, Led led, int first) {
     int end = Math.min(led.ids().size(), first + MAX_ASKED);
-    return bus.request(
-            GroupAddresses.END_OFFSETS, new FindEndOffsets(led.ids().subList(first, end)))
-        .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            bus.request(
+                GroupAddresses.END_OFFSETS, new FindEndOffsets(led.ids().subList(first, end))),
+            MAX_OFFSETS_WAIT_MS)
         .compose(
             found -> {
               onEnds(leader, led.logs().subList(first, end), found);

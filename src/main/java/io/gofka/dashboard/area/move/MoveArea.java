@@ -4,6 +4,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.Counts;
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
@@ -41,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -346,8 +346,9 @@ public final class MoveArea implements Area {
     if (active.isEmpty()) {
       return Future.succeededFuture();
     }
-    return Future.fromCompletionStage(active.get().stop(), context.vertx().getOrCreateContext())
-        .timeout(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+    return Contexts.timeout(
+            Future.fromCompletionStage(active.get().stop(), context.vertx().getOrCreateContext()),
+            STOP_TIMEOUT_MS)
         .onFailure(late -> active.get().onThrottleLeft("the node stops"))
         .otherwiseEmpty();
   }

@@ -4,6 +4,7 @@ import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.cluster.KnownVisualizers;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.metadata.image.ClusterImage;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -71,9 +71,7 @@ final class OwnersShell implements Owners {
   }
 
   private Future<Buffer> call(String node, HostPort address, String name, Buffer request) {
-    return links
-        .call(node, address, name, request, TIMEOUT_MS)
-        .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    return Contexts.timeout(links.call(node, address, name, request, TIMEOUT_MS), TIMEOUT_MS);
   }
 
   private Future<Optional<HostPort>> addressOf(String node) {

@@ -6,6 +6,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.internals.Contexts;
 import io.gofka.log.tier.restore.FoundFolder.Plan;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.platform.bucket.Bucket;
@@ -96,9 +97,9 @@ public final class RestoreVerticle extends BusVerticle {
           }
         };
     var search = new BucketSearch(new TimeLimitedBucket(bucket, checkTime));
-    return workers
-        .executeBlocking(() -> asked.putKeys(search, clock.timestampMs()), false)
-        .timeout(asked.maxWaitMs(), MILLISECONDS)
+    return Contexts.timeout(
+            workers.executeBlocking(() -> asked.putKeys(search, clock.timestampMs()), false),
+            asked.maxWaitMs())
         .recover(
             cause ->
                 Future.failedFuture(
@@ -280,9 +281,8 @@ public final class RestoreVerticle extends BusVerticle {
 
     /** Answers at the deadline also if the bucket hangs, so that no topic is created later. */
     private <T> Future<T> work(Callable<T> call) {
-      return workers
-          .executeBlocking(call, false)
-          .timeout(Math.max(1, deadlineMs - clock.nowMs()), MILLISECONDS)
+      return Contexts.timeout(
+              workers.executeBlocking(call, false), Math.max(1, deadlineMs - clock.nowMs()))
           .recover(
               cause ->
                   Future.failedFuture(

@@ -145,5 +145,13 @@ public final class Limits {
    */
   public static final int REPLICA_LINGER_MS = 3_000;
 
+  /**
+   * After so many bytes, a follower replaces its connection, and with it the TLS keys: BoringSSL
+   * renews no key by itself. RFC 8446, section 5.5 allows 2^38.5 bytes for a key of AES-GCM. Tests
+   * lower the limit by the property.
+   */
+  public static final long REPLICA_TLS_KEY_BYTES =
+      Long.getLong("gofka.replica.tls.key.bytes", 1L << 37);
+
   private Limits() {}
 }

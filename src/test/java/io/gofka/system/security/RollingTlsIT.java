@@ -33,7 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS between nodes is turned on and off by rolling restarts, while Kafka's clients work. */
+/**
+ * TLS between nodes is turned on and off by rolling restarts, and renews its keys, while Kafka's
+ * clients work.
+ */
 @InLongRuns
 class RollingTlsIT {
   private static final BrokerSettings SETTINGS =
@@ -140,6 +143,37 @@ class RollingTlsIT {
         assertEquals(List.of(), load.endAndCheck());
         assertEquals(List.of(), load.history().surfaced());
       }
+    }
+  }
+
+  @Test
+  void followersRenewTheirKeysWithoutLeavingTheIsr() throws Exception {
+    use(required);
+    BrokerSettings settings = SETTINGS.withJvmOption("-Dgofka.replica.tls.key.bytes=20000");
+    try (var cluster = Cluster.combined(3, settings, it -> new GofkaProcess(it, environment))) {
+      cluster.start();
+      try (var load = new ReplicatedLoad(cluster.bootstrap(), "renewed", List.of("none"))) {
+        load.start();
+        load.awaitProgress();
+        load.awaitInSync();
+        long metadataEnd = metadataEnd(cluster);
+        for (Broker node : cluster.nodes()) {
+          int length = node.log().length();
+          Await.until(
+              "ten renewals",
+              () -> node.log().substring(length).split("renews the TLS keys").length > 10);
+        }
+        load.awaitProgress();
+        assertEquals(metadataEnd, metadataEnd(cluster), "no ISR and no leader has changed");
+        assertEquals(List.of(), load.endAndCheck());
+        assertEquals(List.of(), load.history().surfaced());
+      }
+    }
+  }
+
+  private static long metadataEnd(Cluster cluster) throws Exception {
+    try (var admin = KafkaClients.admin(cluster.bootstrap())) {
+      return KafkaClients.get(admin.describeMetadataQuorum().quorumInfo()).highWatermark();
     }
   }
 

@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 /**
  * The follower's side of replication: the stream to one broker that leads partitions which this
  * broker follows. When it breaks, it is reopened after growing pauses; when the leader broker has
- * restarted, at once.
+ * restarted, or the connection's TLS keys are used up, at once.
  */
 final class LeaderStream {
   private static final Logger LOG = Loggers.of(LeaderStream.class);
@@ -284,7 +284,23 @@ final class LeaderStream {
       socket = answered;
       socket
           .open(this, dialer.idleTimeoutMs())
-          .onComplete(opened -> socket.resume(), closed -> end(closed.getMessage()));
+          .onComplete(opened -> onSocketOpened(), closed -> end(closed.getMessage()));
+    }
+
+    private void onSocketOpened() {
+      socket.afterEncryptedBytes(Limits.REPLICA_TLS_KEY_BYTES, this::renewKeys);
+      socket.resume();
+    }
+
+    /** The leader keeps what this follower has acknowledged, and its place in the ISR. */
+    private void renewKeys() {
+      if (state != State.ENDED) {
+        backoff.reset();
+        end("a new connection renews the TLS keys");
+        if (!over) {
+          open();
+        }
+      }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.vertx.core.Context;
@@ -137,6 +138,18 @@ public final class StreamSocket {
             .eventLoop()
             .scheduleWithFixedDelay(outgoing::ping, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     channel.closeFuture().addListener(done -> pings.cancel(false));
+  }
+
+  /**
+   * Calls the action once, in a turn of its own, when TLS has carried so many further bytes in both
+   * directions together. Never calls it on a connection without TLS.
+   */
+  public void afterEncryptedBytes(long bytes, Runnable action) {
+    if (channel.pipeline().get(SslHandler.class) != null) {
+      channel
+          .pipeline()
+          .addFirst(new EncryptedBytes(bytes, () -> context.runOnContext(v -> action.run())));
+    }
   }
 
   /** Sends and releases the bytes. Completes when the kernel has them. */

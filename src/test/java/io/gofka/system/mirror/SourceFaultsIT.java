@@ -22,6 +22,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -216,6 +219,49 @@ class SourceFaultsIT {
     delete(both.target, "missed");
     both.awaitStatus("old", row("missed", "copying +0"));
     both.mirror("verify", "old");
+  }
+
+  @Test
+  void verifyEndsUnsureWhileTheSourceIsWrittenAndCompacted() throws Exception {
+    start(new ApacheKafkaProcess(SOURCE), Map.of());
+    source.createTopic("busy", 1, CopyingIT.COMPACTED);
+    // Compaction would keep the header of an idempotent producer's last batch.
+    source.send(Map.of("enable.idempotence", "false"), "busy", 3);
+    both.create("old");
+    both.awaitSame("busy");
+    gofka.kill();
+    kafka.kill();
+    kafka.start();
+
+    var ends = new AtomicBoolean();
+    var writes = CompletableFuture.runAsync(() -> overwriteKeys("busy", ends));
+    try {
+      Await.until(
+          "compaction has removed the copied records",
+          () -> source.read("busy", "read_committed").stream().allMatch(it -> it.offset() > 2));
+      gofka.start();
+      both.awaitStatus("old", row("busy", "unsure"));
+
+      var verified = both.run("verify", "old");
+
+      assertTrue(verified.out().contains("It has missed no deletion."), verified::all);
+      assertEquals(0, verified.exitCode(), verified::all);
+      both.mirror("verify", "old");
+      assertFalse(both.run("status", "old").out().contains("unsure"));
+    } finally {
+      ends.set(true);
+      writes.get();
+    }
+  }
+
+  private void overwriteKeys(String topic, AtomicBoolean ends) {
+    try (var producer = source.producer(Map.of())) {
+      for (int i = 0; !ends.get(); i++) {
+        producer.send(new ProducerRecord<>(topic, "k" + i % 20, i % 7 == 0 ? null : "v" + i)).get();
+      }
+    } catch (Exception failed) {
+      throw new CompletionException(failed);
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.ShellCommand;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.ClaimTransactions.Claim;
 import io.gofka.log.message.ClaimTransactions.Mode;
@@ -57,6 +58,8 @@ import org.slf4j.Logger;
  *
  * <p>A coordinator that has lost its end also gives out epochs that partitions refuse as outdated.
  * The second step takes it past them.
+ *
+ * <p>In promoted topics, it also ends the transactions that only this follower knows.
  */
 public final class OrphanVerticle extends BusVerticle {
   private static final Logger LOG = Loggers.of(OrphanVerticle.class);
@@ -67,6 +70,7 @@ public final class OrphanVerticle extends BusVerticle {
   private final EffectiveConfigs configs;
   private final Clock clock;
   private final Suspects suspects = new Suspects();
+  private final Suspects followedSuspects = new Suspects();
   private final Set<Writer> ahead = new LinkedHashSet<>();
 
   /** The transactions that have held up a marker since the last round. */
@@ -103,7 +107,7 @@ public final class OrphanVerticle extends BusVerticle {
     if (image.topic(TopicImage.TRANSACTION_STATE).isEmpty()) {
       return roundWithoutCoordinators(image);
     }
-    return look()
+    return look(image)
         .map(open -> suspects.onLook(open, blocking, clock.nowMs()))
         .compose(due -> orphansAmong(due, image))
         .compose(orphans -> end(orphans, image))
@@ -121,7 +125,7 @@ public final class OrphanVerticle extends BusVerticle {
     if (image.mirrors().topics().isEmpty()) {
       return Future.succeededFuture();
     }
-    return look()
+    return look(image)
         .map(open -> suspects.onLook(open, Set.of(), clock.nowMs()))
         .compose(
             due ->
@@ -137,7 +141,7 @@ public final class OrphanVerticle extends BusVerticle {
         == TopicWriters.CLIENTS_AFTER_PROMOTION;
   }
 
-  private Future<List<Unended>> look() {
+  private Future<List<Unended>> look(ClusterImage image) {
     List<Future<Found>> answers =
         IntStream.range(0, shards.count())
             .mapToObj(LogAddresses.LOG_DOUBTFUL_TRANSACTIONS::at)
@@ -151,8 +155,34 @@ public final class OrphanVerticle extends BusVerticle {
                   .takeWhile(writer -> ahead.size() < ClaimTransactions.MAX_WRITERS)
                   .forEach(ahead::add);
               answers.forEach(answer -> blocking.addAll(answer.result().blocking()));
+              endFollowed(
+                  answers.stream().flatMap(one -> one.result().followed().stream()).toList(),
+                  image);
               return answers.stream().flatMap(one -> one.result().unended().stream()).toList();
             });
+  }
+
+  /**
+   * A promotion misses a transaction whose records the leader has given up and forgotten. A
+   * follower that still knows the transaction would hold back its compaction and its readers for
+   * ever.
+   */
+  private void endFollowed(List<Unended> open, ClusterImage image) {
+    for (Unended due : followedSuspects.onLook(open, Set.of(), clock.nowMs())) {
+      followedSuspects.postpone(due, clock.nowMs());
+      TopicIdPartition partition = due.writer().partition();
+      var write = new WriteTransactionMarkers(List.of(due.abortIfUnknownToTheLeader()));
+      image
+          .topic(partition.topicId())
+          .map(topic -> topic.partitions().get(partition.partition()))
+          .filter(PartitionImage::hasLeader)
+          .ifPresent(
+              state ->
+                  brokers
+                      .request(
+                          state.leader(), TransactionAddresses.TRANSACTION_WRITE_MARKERS, write)
+                      .onFailure(cause -> LOG.debug("{} stays open", name(due), cause)));
+    }
   }
 
   private Future<List<Unended>> orphansAmong(List<Unended> due, ClusterImage image) {
@@ -169,7 +199,7 @@ public final class OrphanVerticle extends BusVerticle {
               }
               return unowned.isEmpty()
                   ? Future.succeededFuture(unowned)
-                  : look()
+                  : look(image)
                       .map(Set::copyOf)
                       .map(open -> unowned.stream().filter(open::contains).toList());
             });

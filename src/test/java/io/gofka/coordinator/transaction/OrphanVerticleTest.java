@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.MovableClock;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.CoordinatorDriver;
@@ -30,6 +31,7 @@ import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,8 @@ class OrphanVerticleTest {
   private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);
   private final List<PartitionMarker> markers = new CopyOnWriteArrayList<>();
+
+  private Clock clock = Clock.SYSTEM;
 
   private static Unended orphanOf(long producerId) {
     var writer = new Writer(ORDERS, 0, new ProducerIdAndEpoch(producerId, (short) 5));
@@ -73,7 +77,7 @@ class OrphanVerticleTest {
                                 Collections.nCopies(asked.writers().size(), Claim.NONE))),
                     bus.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write)));
     TestLoop.await(
-        vertx.deployVerticle(new OrphanVerticle(bus, 1, new LogShards(1), config, Clock.SYSTEM)));
+        vertx.deployVerticle(new OrphanVerticle(bus, 1, new LogShards(1), config, clock)));
   }
 
   @Test
@@ -88,7 +92,7 @@ class OrphanVerticleTest {
             orphanOf(7), new Unended(recent, 8, -1, false), new Unended(inherited, 0, -1, true));
     start(
         Images.mirrored(metadata.image(), "promoted", State.PROMOTED),
-        new Found(open, List.of(), List.of(recent)),
+        new Found(open, List.of(), List.of(recent), List.of()),
         BrokerConfig.DEFAULTS);
 
     Await.until("a marker is written", () -> !markers.isEmpty());
@@ -97,11 +101,34 @@ class OrphanVerticleTest {
   }
 
   @Test
+  void followerSendsTheLeaderAnAbortForATransactionThatStaysOpen() throws Exception {
+    var metadata = new CoordinatorDriver();
+    var promoted = new TopicIdPartition(metadata.topic("promoted", 1), "promoted", 0);
+    var open =
+        new Unended(new Writer(promoted, 0, new ProducerIdAndEpoch(8, (short) 5)), 3, -1, false);
+    var movable = new MovableClock();
+    clock = movable;
+    start(
+        Images.mirrored(metadata.image(), "promoted", State.PROMOTED),
+        new Found(List.of(), List.of(), List.of(), List.of(open)),
+        BrokerConfig.DEFAULTS);
+
+    Await.until(
+        "a marker is written",
+        () -> {
+          movable.advance(Duration.ofMillis(Suspects.LONG_OPEN_MS));
+          return !markers.isEmpty();
+        });
+    assertEquals(open.abortIfUnknownToTheLeader(), markers.get(0));
+  }
+
+  @Test
   void withoutVerificationOnlyAnOrphanThatHoldsUpAMarkerIsAborted() throws Exception {
     var metadata = new CoordinatorDriver();
     metadata.topic(TopicImage.TRANSACTION_STATE, 1);
     var found =
-        new Found(List.of(orphanOf(7), orphanOf(8)), List.of(), List.of(orphanOf(8).writer()));
+        new Found(
+            List.of(orphanOf(7), orphanOf(8)), List.of(), List.of(orphanOf(8).writer()), List.of());
     var config = BrokerConfig.of(Map.of("transaction.partition.verification.enable", "false"));
     start(metadata.image(), found, config);
 

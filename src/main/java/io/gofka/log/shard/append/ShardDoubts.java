@@ -10,6 +10,7 @@ import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.metadata.image.TopicWriters;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -68,9 +69,12 @@ public final class ShardDoubts {
             .distinct()
             .collect(Collectors.groupingBy(Writer::partition));
     Set<Unended> unended = new LinkedHashSet<>();
+    Set<Unended> followed = new LinkedHashSet<>();
     List<Writer> stillBlocking = new ArrayList<>();
     for (ShardPartition partition : table.partitions()) {
-      if (partition.isOpen()
+      if (followsPromotedTopic(partition)) {
+        addOldest(partition, followed);
+      } else if (partition.isOpen()
           && partition.led().isPresent()
           // No coordinator here knows the transactions of a mirror's source.
           && partition.writers().areClients()
@@ -87,10 +91,20 @@ public final class ShardDoubts {
       }
     }
     earlierBlocking = stillBlocking.stream().limit(MOST_BLOCKING).toList();
-    Found found = new Found(List.copyOf(unended), List.copyOf(ahead), List.copyOf(blocking));
+    Found found =
+        new Found(
+            List.copyOf(unended), List.copyOf(ahead), List.copyOf(blocking), List.copyOf(followed));
     ahead.clear();
     blocking.clear();
     return found;
+  }
+
+  private static boolean followsPromotedTopic(ShardPartition partition) {
+    return partition.isOpen()
+        && partition.writers() == TopicWriters.CLIENTS_AFTER_PROMOTION
+        && partition.followed().isPresent()
+        && partition.followed().get().replica().isFollowing()
+        && partition.followed().get().leaderEpoch() == partition.leaderEpoch();
   }
 
   private static void addOldest(ShardPartition partition, Set<Unended> to) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.MovableClock;
+import io.gofka.common.ManualClock;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.CoordinatorDriver;
@@ -31,7 +31,6 @@ import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +105,7 @@ class OrphanVerticleTest {
     var promoted = new TopicIdPartition(metadata.topic("promoted", 1), "promoted", 0);
     var open =
         new Unended(new Writer(promoted, 0, new ProducerIdAndEpoch(8, (short) 5)), 3, -1, false);
-    var movable = new MovableClock();
+    var movable = new ManualClock();
     clock = movable;
     start(
         Images.mirrored(metadata.image(), "promoted", State.PROMOTED),
@@ -116,7 +115,7 @@ class OrphanVerticleTest {
     Await.until(
         "a marker is written",
         () -> {
-          movable.advance(Duration.ofMillis(Suspects.LONG_OPEN_MS));
+          movable.advance(Suspects.LONG_OPEN_MS);
           return !markers.isEmpty();
         });
     assertEquals(open.abortIfUnknownToTheLeader(), markers.get(0));

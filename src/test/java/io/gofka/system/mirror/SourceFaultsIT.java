@@ -247,7 +247,7 @@ class SourceFaultsIT {
       assertTrue(verified.out().contains("It has missed no deletion."), verified::all);
       assertEquals(0, verified.exitCode(), verified::all);
       both.mirror("verify", "old");
-      assertFalse(both.run("status", "old").out().contains("unsure"));
+      both.awaitStatus("old", row("busy", "copying"));
     } finally {
       ends.set(true);
       writes.get();

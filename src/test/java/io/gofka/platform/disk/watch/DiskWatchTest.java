@@ -156,7 +156,7 @@ class DiskWatchTest {
     pass(1, 20);
     assertTrue(watch.needsAppendWait());
     watch.onAppendWait(DiskWatch.AWAITED_TICKS);
-    pass(100, 20);
+    pass(94, 20);
     pass(70, 0);
     pass(100, 20);
     assertEquals(List.of(QUICK, SLOW, HUNG, RECOVERING, QUICK, SLOW, CRAWLING), states);

@@ -99,8 +99,10 @@ public final class ShardDoubts {
     return found;
   }
 
-  private static boolean followsPromotedTopic(ShardPartition partition) {
+  /** A follower outside the ISR may merely lack the transaction's marker. */
+  private boolean followsPromotedTopic(ShardPartition partition) {
     return partition.isOpen()
+        && partition.image().isr().contains(table.brokerId())
         && partition.writers() == TopicWriters.CLIENTS_AFTER_PROMOTION
         && partition.followed().isPresent()
         && partition.followed().get().replica().isFollowing()

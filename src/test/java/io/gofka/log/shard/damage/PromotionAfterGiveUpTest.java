@@ -9,6 +9,7 @@ import io.gofka.log.message.EndMirroring;
 import io.gofka.log.message.FindDoubtfulTransactions.Unended;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.PartitionImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,19 @@ class PromotionAfterGiveUpTest {
     shards.cluster.mirror(shards.id, State.PROMOTED);
     shards.isolate(2);
     shards.age();
+
+    assertEquals(List.of(), followedTransactions());
+  }
+
+  @Test
+  void followerOutsideTheIsrReportsNothing() {
+    shards.putInTransaction(7, "running");
+    shards.cluster.mirror(shards.id, State.PROMOTED);
+    shards.age();
+    assertEquals(1, followedTransactions().size());
+
+    var partition = shards.broker(2).shard().table().partition(shards.id).orElseThrow();
+    partition.updateImage(new PartitionImage(List.of(1, 2), List.of(1), 1, 1, 9));
 
     assertEquals(List.of(), followedTransactions());
   }

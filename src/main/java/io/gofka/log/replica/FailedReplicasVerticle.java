@@ -9,6 +9,7 @@ import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
@@ -42,7 +43,10 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   private final long retryMs;
   private final SortedMap<Integer, List<TopicIdPartition>> unusable = new TreeMap<>();
   private boolean pausing;
+
+  /** Only after a controlled shutdown, which shows that a controller answers. */
   private Optional<StopReport> stopReport = Optional.empty();
+
   private Future<?> stopReported = Future.succeededFuture();
 
   /**
@@ -64,6 +68,11 @@ public final class FailedReplicasVerticle extends ImageVerticle {
     return followMetadata()
         .compose(known -> handlers.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable))
         .compose(listening -> handlers.listen(ReplicaAddresses.REPLICA_HANDS_OVER, this::handOver))
+        .compose(
+            listening ->
+                handlers.listen(
+                    ImageAddresses.BROKER_MAY_STOP,
+                    epoch -> stopReport = Optional.of(new StopReport())))
         .compose(listening -> handlers.listen(ReplicaAddresses.SHARD_STOPPED, this::onShardStopped))
         .compose(listening -> handlers.serve(ReplicaAddresses.REPLICA_REPORT, this::forward));
   }
@@ -74,16 +83,7 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   }
 
   private void onShardStopped(ShardStopped shard) {
-    stopReport = Optional.of(stopReport.orElseGet(StopReport::new));
-    stopReport.get().add(shard);
-    maybeReportStop();
-  }
-
-  /** A broker that is still active has had no controlled shutdown, so no controller may answer. */
-  private void maybeReportStop() {
-    if (stopReport.isPresent() && !image().isActive(brokerId)) {
-      stopReport.get().take().ifPresent(this::reportStop);
-    }
+    stopReport.ifPresent(report -> report.add(shard).ifPresent(this::reportStop));
   }
 
   private void reportStop(ReportReplicasCommand report) {
@@ -115,7 +115,6 @@ public final class FailedReplicasVerticle extends ImageVerticle {
   @Override
   protected void onImage(ClusterImage next) {
     maybeTell();
-    maybeReportStop();
   }
 
   private void onUnusable(ReplicasUnusable told) {

@@ -17,19 +17,12 @@ public final class StopReport {
 
   private final List<ReplicaLogReport> logs = new ArrayList<>();
   private int stoppedShards;
-  private boolean isDue;
 
-  public void add(ShardStopped shard) {
+  /** Returns the report if this shard is the last to stop. */
+  public Optional<ReportReplicasCommand> add(ShardStopped shard) {
     logs.addAll(shard.logs());
-    isDue = ++stoppedShards == shard.shardCount() && logs.size() <= MAX_LOGS;
-  }
-
-  /** Returns the report once, after the last shard has stopped. */
-  public Optional<ReportReplicasCommand> take() {
-    if (!isDue) {
-      return Optional.empty();
-    }
-    isDue = false;
-    return Optional.of(new ReportReplicasCommand().stops(true).logs(logs));
+    return ++stoppedShards == shard.shardCount() && logs.size() <= MAX_LOGS
+        ? Optional.of(new ReportReplicasCommand().stops(true).logs(logs))
+        : Optional.empty();
   }
 }

@@ -37,6 +37,13 @@ public final class ImageAddresses {
   public static final Announcement<Boolean> BROKER_REPLACED =
       new Announcement<>("metadata.broker-replaced");
 
+  /**
+   * The active controller has confirmed this broker's controlled shutdown, with this broker epoch.
+   * Announced by BrokerLifecycleVerticle. This node's image may not show the shutdown yet.
+   */
+  public static final Announcement<Long> BROKER_MAY_STOP =
+      new Announcement<>("metadata.broker-may-stop");
+
   private ImageAddresses() {}
 
   /** Request for {@link #METADATA_IMAGE}. */

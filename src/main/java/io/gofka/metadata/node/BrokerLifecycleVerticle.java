@@ -327,6 +327,7 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
           letGo
               ? OptionalLong.of(lifecycle.registration().orElseThrow().brokerEpoch())
               : OptionalLong.empty();
+      epoch.ifPresent(confirmed -> bus.announce(ImageAddresses.BROKER_MAY_STOP, confirmed));
       stopped.tryComplete(epoch);
     } else if (state == State.FAILED) {
       stopped.tryComplete(OptionalLong.empty());

@@ -12,19 +12,15 @@ class StopReportTest {
   private final StopReport report = new StopReport();
 
   @Test
-  void reportIsSentOnceAndOnlyWithAllShards() {
-    report.add(shardWith(2));
-    assertEquals(Optional.empty(), report.take());
-    report.add(shardWith(1));
-    assertEquals(3, report.take().orElseThrow().logs().size());
-    assertEquals(Optional.empty(), report.take());
+  void reportIsSentOnlyWithAllShards() {
+    assertEquals(Optional.empty(), report.add(shardWith(2)));
+    assertEquals(3, report.add(shardWith(1)).orElseThrow().logs().size());
   }
 
   @Test
   void tooManyLogsAreNotReportedInPart() {
     report.add(shardWith(StopReport.MAX_LOGS));
-    report.add(shardWith(1));
-    assertTrue(report.take().isEmpty());
+    assertTrue(report.add(shardWith(1)).isEmpty());
   }
 
   private static ShardStopped shardWith(int logs) {

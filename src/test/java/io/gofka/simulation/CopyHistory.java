@@ -26,6 +26,7 @@ import java.util.TreeMap;
  *       files are changed is no keeper until it is in sync again.
  *   <li>No running replica continues a new leader's log with committed batches.
  *   <li>A partition has a leader while a keeper runs that can't have lost a write.
+ *   <li>An election loses no committed batch below the safe end offset that it records.
  * </ol>
  *
  * <p>Rules 2 and 4 don't hold after a change of files that leaves no trace, such as the rollback to
@@ -83,6 +84,10 @@ final class CopyHistory {
 
   long endOffset() {
     return served.isEmpty() ? 0 : served.lastEntry().getValue().nextOffset();
+  }
+
+  long endOffsetOn(SimulatedBroker broker) {
+    return log(broker).stream().mapToLong(Batch::nextOffset).max().orElse(0);
   }
 
   void mayDelete(long before) {
@@ -265,6 +270,10 @@ final class CopyHistory {
     if (lost == null) {
       return;
     }
+    boolean isUnclean = state().uncleanLeaderEpoch() == state().leaderEpoch();
+    if (isUnclean && lost.nextOffset() <= state().safeEndOffsetSince(before.leaderEpoch())) {
+      throw violation("no batch below the safe end is lost", leader.name() + " lacks", lost);
+    }
     for (SimulatedBroker other : brokers(before.replicas())) {
       List<Batch> theirs = log(other);
       String what = "%s is elected, but %s has".formatted(leader.name(), other.name());
@@ -375,7 +384,7 @@ final class CopyHistory {
     }
   }
 
-  /** A committed batch that is neither served nor in a folder that stays for good. */
+  /** A committed batch that is neither served nor in a kept folder. */
   Optional<String> expiringLastCopy() {
     requireLastCopies();
     Set<Batch> stray = new HashSet<>();

@@ -9,7 +9,11 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.ElectByLogsRequest;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.support.Requests;
@@ -136,6 +140,17 @@ final class DataAdmin {
     command(Commands.UPDATE_FEATURES, new UpdateFeaturesRequest().featureUpdates(List.of(off)));
   }
 
+  void configure(String topic, String key, String value) {
+    var change =
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.code())
+            .resourceName(topic);
+    change.configs().add(new AlterableConfig().name(key).value(value));
+    command(
+        Commands.INCREMENTAL_ALTER_CONFIGS,
+        new IncrementalAlterConfigsRequest().resources(List.of(change)));
+  }
+
   void electUncleanly(TopicPartition partition) {
     command(Commands.ELECT_LEADERS, Requests.elect(UNCLEAN, partition));
   }
@@ -164,7 +179,10 @@ final class DataAdmin {
   }
 
   void deleteRecords(int index) {
-    long before = workload.chooseDeletion(index);
+    deleteRecords(index, workload.chooseDeletion(index));
+  }
+
+  void deleteRecords(int index, long before) {
     SimulatedBroker leader =
         clients
             .ask(ReplicationWorkload.TOPIC, index)

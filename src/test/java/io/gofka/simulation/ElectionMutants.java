@@ -17,6 +17,11 @@ final class ElectionMutants {
   static List<Mutant> all() {
     return List.of(
         new Mutant(
+            "election: a broker that starts a moment later isn't awaited",
+            "metadata/decision/LogElections.java",
+            "< moment.graceMs()",
+            "< 0"),
+        new Mutant(
             "election: an epoch that is two bits away counts as flipped",
             ELECTION,
             "Integer.bitCount(epoch ^ committed) == 1",

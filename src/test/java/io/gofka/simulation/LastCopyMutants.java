@@ -2,11 +2,15 @@ package io.gofka.simulation;
 
 import java.util.List;
 
-/** Bugs that lose or withhold a last copy, each found by {@link LastCopySimulation}. */
+/**
+ * Bugs that lose or withhold a last copy, or keep needless copies, each found by {@link
+ * LastCopySimulation}.
+ */
 final class LastCopyMutants {
   private static final String ELECTION = "metadata/election/LogElection.java";
   private static final String CHECK = "log/report/StartCheck.java";
   private static final String ASIDE = "log/aside/SetAsideRules.java";
+  private static final String CHANGE = "metadata/decision/PartitionChange.java";
 
   /** Found by {@link LastCopySimulation#runRepairDay}. */
   static final List<Mutant> REPAIR_DAY =
@@ -66,6 +70,26 @@ final class LastCopyMutants {
             "last copy: records expire after an unclean election",
             ASIDE,
             "state.uncleanLeaderEpoch() > leaderEpoch",
-            "false"));
+            "false"),
+        new Mutant(
+            "last copy: kept folders outlast the retention",
+            ASIDE,
+            "return config.delete()",
+            "return config.compact()"),
+        new Mutant(
+            "last copy: kept folders go before the retention",
+            ASIDE,
+            "newestMs < timestampMs - config.retentionMs()",
+            "newestMs < timestampMs - config.retentionMs() / 2"),
+        new Mutant(
+            "last copy: an election may have lost any record",
+            CHANGE,
+            "markUnclean(winnersSafeEndOffset);",
+            "markUnclean(0);"),
+        new Mutant(
+            "last copy: an election loses no record",
+            CHANGE,
+            "markUnclean(winnersSafeEndOffset);",
+            "markUnclean(Long.MAX_VALUE);"));
   }
 }

@@ -26,6 +26,8 @@ import java.util.function.Supplier;
  *
  * <p>{@link #runRepairDay} has other rounds: one broker is stopped, and the others lose their
  * power.
+ *
+ * <p>{@link OrdinaryDays} follow the last round.
  */
 public final class LastCopySimulation {
   private static final long MAX_EVENTS = 3_000_000;
@@ -106,6 +108,7 @@ public final class LastCopySimulation {
         settle();
       }
     }
+    new OrdinaryDays(workload, this::await).run();
   }
 
   private void round() {

@@ -39,7 +39,10 @@ final class LastCopyWorkload extends ReplicationWorkload {
     CRASH_WITHIN_DISK_WORK,
     COLD_BACKUP_RESTORED,
     DAMAGED_REPLICA_REMOVED,
-    COMMITTED_BATCH_SET_ASIDE
+    COMMITTED_BATCH_SET_ASIDE,
+    ALL_STARTED_TOGETHER,
+    RETURNED_AFTER_A_DELETION,
+    KEPT_FOLDER_PAST_RETENTION
   }
 
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
@@ -21,7 +22,7 @@ final class StoredLogs {
   private static final String WATERMARKS = "replication-offset-checkpoint";
 
   /** The batches of a file up to the first damage. */
-  private record Segment(List<Batch> batches, boolean torn) {}
+  private record Segment(List<Batch> batches, boolean torn, long newestMs) {}
 
   private final TopicPartition partition;
 
@@ -69,7 +70,7 @@ final class StoredLogs {
     return log;
   }
 
-  /** The batches that are set aside until an operator deletes them. */
+  /** The batches that are in kept folders. */
   List<Batch> stray(MemoryDisk disk) {
     return batches(disk, name -> name.endsWith("-stray"));
   }
@@ -82,6 +83,18 @@ final class StoredLogs {
   /** The batches in all folders that aren't being deleted. */
   List<Batch> anywhere(MemoryDisk disk) {
     return batches(disk, name -> !name.endsWith("-delete"));
+  }
+
+  /** The highest timestamp in one of the partition's folders. */
+  OptionalLong newestMs(MemoryDisk disk, String folder) {
+    return files(disk, folder::equals).stream()
+        .mapToLong(file -> parse(disk, file).newestMs())
+        .filter(timestampMs -> timestampMs >= 0)
+        .max();
+  }
+
+  boolean isWhole(MemoryDisk disk, String folder) {
+    return files(disk, folder::equals).stream().noneMatch(file -> parse(disk, file).torn());
   }
 
   boolean hasTopicId(MemoryDisk disk, TopicIdPartition id) {
@@ -121,6 +134,7 @@ final class StoredLogs {
 
   private static Segment parse(byte[] content) {
     List<Batch> batches = new ArrayList<>();
+    long newestMs = RecordBatch.NO_TIMESTAMP;
     int at = 0;
     while (content.length - at >= RecordBatch.HEADER_BYTES) {
       RecordBatch batch = new RecordBatch(Unpooled.wrappedBuffer(content), at);
@@ -135,8 +149,9 @@ final class StoredLogs {
         break;
       }
       batches.add(Batch.of(batch));
+      newestMs = Math.max(newestMs, batch.maxTimestamp());
       at += size;
     }
-    return new Segment(batches, at < content.length);
+    return new Segment(batches, at < content.length, newestMs);
   }
 }

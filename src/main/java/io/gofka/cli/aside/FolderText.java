@@ -32,13 +32,17 @@ final class FolderText {
       if (!listed.topicExists()) {
         legend.add("no topic: The topic is deleted, or the folder has lost its topic id.");
       }
+      if (folder.isKept()) {
+        legend.add(
+            "kept: The folder stays until you delete it, or the topic's retention.ms has passed for all its records.");
+      }
       table.add(
           folder.brokerId(),
           listed.folder(),
           offsets(listed),
           Bytes.text(listed.sizeBytes()),
           listed.timestampMs() == 0 ? "unknown" : age(timestampMs - listed.timestampMs()),
-          folder.isKept() ? "never" : "in " + age(listed.expiresAtMs() - timestampMs),
+          folder.isKept() ? "kept" : "in " + age(listed.expiresAtMs() - timestampMs),
           reason + (listed.topicExists() ? "" : ", no topic"));
     }
     table.print(out);

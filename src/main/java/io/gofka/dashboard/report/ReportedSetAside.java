@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A broker's set-aside folders. Release 0.3.0 doesn't report them.
  *
- * @param kept number of the folders that never expire
+ * @param kept number of the folders that may have the last copy of committed records
  * @param expiring number of the other folders
  * @param first the folders to show: kept before expiring, and new before old
  * @param problems of the log directories that can't be listed

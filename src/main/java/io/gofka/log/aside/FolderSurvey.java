@@ -118,14 +118,20 @@ public final class FolderSurvey {
   private OffsetAndEpoch end(long baseOffset) throws IOException {
     try (DiskFile file = disk.open(LogFiles.segment(folder, baseOffset))) {
       int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
-      SegmentSummary indexed =
-          DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
-              .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset))
-              .filter(summary -> summary.sizeBytes() <= size)
-              .orElse(SegmentSummary.empty(baseOffset));
+      SegmentSummary indexed = indexed(disk, folder, partition, baseOffset, size);
       var known = new OffsetAndEpoch(indexed.endOffset(), indexed.lastEpoch());
       return scan(file, indexed.sizeBytes(), size, known, BatchScanner.SCAN_CHUNK_BYTES);
     }
+  }
+
+  /** What a segment's index covers; nothing if there is no index that fits. */
+  static SegmentSummary indexed(
+      Disk disk, String folder, TopicIdPartition partition, long baseOffset, int sizeBytes)
+      throws IOException {
+    return DerivedFiles.read(disk, LogFiles.index(folder, baseOffset), IndexFile.HEADER_BYTES)
+        .flatMap(header -> IndexFile.decodeSummary(header, partition, baseOffset))
+        .filter(summary -> summary.sizeBytes() <= sizeBytes)
+        .orElse(SegmentSummary.empty(baseOffset));
   }
 
   private static OffsetAndEpoch scan(

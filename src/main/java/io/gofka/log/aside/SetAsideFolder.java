@@ -33,7 +33,10 @@ public record SetAsideFolder(
 
   /** How long a folder stays. */
   public enum Kind {
-    /** May have the last copy of committed records: raises an alert, until a person deletes it. */
+    /**
+     * May have the last copy of committed records, and raises an alert. Only a person or the
+     * topic's time retention deletes it.
+     */
     KEPT(LogDirectory.STRAY_SUFFIX),
     /** A precaution without an alert, which the broker deletes. */
     EXPIRING(LogDirectory.ASIDE_SUFFIX);
@@ -132,7 +135,10 @@ public record SetAsideFolder(
     return new SetAsideFolder(name, Kind.of(name).orElseThrow(), note, List.of(), 0);
   }
 
-  /** Wall clock. The folder may go earlier. A whole log stays while its replica is out of sync. */
+  /**
+   * Wall clock; empty for a kept folder. The folder may go earlier. A whole log stays while its
+   * replica is out of sync.
+   */
   public OptionalLong expiresAtMs() {
     return kind == Kind.KEPT
         ? OptionalLong.empty()

@@ -2,6 +2,7 @@ package io.gofka.log.aside;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
+import io.gofka.log.partition.LogConfig;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -52,11 +53,22 @@ public final class SetAsideRules {
    * election has been compared since that election.
    *
    * @param lastEpoch leader epoch of its last record
+   * @param endOffset {@link Long#MAX_VALUE} if it is unknown
    */
-  public static Optional<SetAsideReason> forUncompared(PartitionImage state, int lastEpoch) {
-    return mayHaveLostSince(state, lastEpoch)
+  public static Optional<SetAsideReason> forUncompared(
+      PartitionImage state, int lastEpoch, long endOffset) {
+    return mayHaveLostSince(state, lastEpoch) && endOffset > state.safeEndOffsetSince(lastEpoch)
         ? Optional.of(SetAsideReason.UNCLEAN_ELECTION)
         : Optional.empty();
+  }
+
+  /** The same for records that are not in an open log. */
+  public static Optional<SetAsideReason> forFolder(PartitionImage state, SetAsideNote note) {
+    // Damage may hide the end of a log. So may a lost note, whose reason is then unknown.
+    boolean hasKnownEnd =
+        note.reason() == SetAsideReason.DIVERGED || note.reason() == SetAsideReason.COPIED_AGAIN;
+    return forUncompared(
+        state, note.leaderEpoch(), hasKnownEnd ? note.endOffset() : Long.MAX_VALUE);
   }
 
   /** Whether the leader after a change has all committed records of the leader before it. */
@@ -85,6 +97,16 @@ public final class SetAsideRules {
     return stateOf(image, id).isPresent()
         ? SetAsideReason.REASSIGNED
         : SetAsideReason.UNKNOWN_TOPIC;
+  }
+
+  /**
+   * Whether the topic's time retention has given up all records up to this timestamp. For a tiered
+   * topic, the total retention counts.
+   */
+  public static boolean isPastRetention(LogConfig config, long newestMs, long timestampMs) {
+    return config.delete()
+        && config.retentionMs() >= 0
+        && newestMs < timestampMs - config.retentionMs();
   }
 
   /** Whether enough replicas are in sync that an expiring copy may go for lack of room. */

@@ -3,17 +3,21 @@
  * to the partitions' folders: see {@link io.gofka.log.aside.SetAsideFolder}.
  *
  * <p>{@link io.gofka.log.aside.SetAsideRules} decides what is set aside. In a shard, {@code
- * LogTruncations} and {@code ShardSetAside} create the folders, and {@code SetAsideExpiry} deletes
- * them. Repairs read them through {@link io.gofka.log.aside.FolderCopy}.
+ * LogTruncations} and {@code ShardSetAside} create the folders, and {@code SetAsideExpiry} and
+ * {@code KeptRetention} delete them. Repairs read them through {@link
+ * io.gofka.log.aside.FolderCopy}.
  *
  * <h2>What is set aside</h2>
  *
  * <p>A replica removes records from its log only after they are durable in a set-aside folder. A
- * <em>kept</em> folder stays until an operator deletes it; the broker deletes an <em>expiring</em>
- * folder. Here, an election by the logs and a disaster recovery also count as unclean elections.
+ * <em>kept</em> folder stays until an operator or the topic's time retention deletes it; the broker
+ * soon deletes an <em>expiring</em> folder. Here, an election by the logs and a disaster recovery
+ * also count as unclean elections.
  *
- * <p>Records that an unclean election may have lost are always kept. Otherwise, it depends on what
- * the replica gives up:
+ * <p>Records that an unclean election may have lost are always kept. A whole log or an expiring
+ * folder can't be lost if it ends at or below the election's {@linkplain
+ * io.gofka.metadata.image.UncleanElection safe end offset}. Otherwise, it depends on what the
+ * replica gives up:
  *
  * <ul>
  *   <li>The end of its log, above its high watermark: expiring, or deleted if the replica is in the
@@ -46,6 +50,11 @@
  * min.insync.replicas} replicas are in sync.
  *
  * <h2>Expiry</h2>
+ *
+ * <p>A kept folder is deleted once its {@linkplain io.gofka.log.aside.FolderAge newest record} is
+ * past the {@code retention.ms} of a topic whose policy has {@code delete}. Only the topic with the
+ * folder's topic id counts, so the folder of a deleted or unknown topic stays. A whole log that is
+ * already past the retention isn't kept at all.
  *
  * <p>An expiring folder is deleted after a week, or with its topic. It expires earlier if its
  * partition has ten newer expiring folders, or the disk is short of room: at the latest when the

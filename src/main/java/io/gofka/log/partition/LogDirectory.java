@@ -17,14 +17,14 @@ import java.util.function.BiPredicate;
  * @param futures unfinished copies of partitions that were being moved to this directory
  * @param leftovers folders of deleted partitions that were not completely removed, and unfinished
  *     copies whose partition can't be identified; for all shards
- * @param expiring set-aside folders that expire; for all shards
+ * @param setAside kept and expiring folders; for all shards
  */
 public record LogDirectory(
     Disk disk,
     List<PartitionFolder> folders,
     List<PartitionFolder> futures,
     List<String> leftovers,
-    List<String> expiring) {
+    List<String> setAside) {
   static final String DELETE_SUFFIX = "-delete";
   public static final String STRAY_SUFFIX = "-stray";
   public static final String ASIDE_SUFFIX = "-aside";
@@ -56,7 +56,7 @@ public record LogDirectory(
     folders = List.copyOf(folders);
     futures = List.copyOf(futures);
     leftovers = List.copyOf(leftovers);
-    expiring = List.copyOf(expiring);
+    setAside = List.copyOf(setAside);
   }
 
   /** A start looks the directory up for each partition, so the hash must not visit all folders. */
@@ -86,20 +86,20 @@ public record LogDirectory(
     List<PartitionFolder> folders = new ArrayList<>();
     List<PartitionFolder> futures = new ArrayList<>();
     List<String> leftovers = new ArrayList<>();
-    List<String> expiring = new ArrayList<>();
+    List<String> setAside = new ArrayList<>();
     for (String name : disk.list(Disk.ROOT)) {
       if (isDeleted(name) || isShortenedFuture(name)) {
         leftovers.add(name);
       } else if (name.endsWith(FUTURE_SUFFIX)) {
         String original = name.substring(0, Math.max(0, name.length() - FUTURE_ENDING_LENGTH));
         partitionFolder(disk, name, original, wanted, hasOthers).ifPresent(futures::add);
-      } else if (name.endsWith(ASIDE_SUFFIX)) {
-        expiring.add(name);
-      } else if (!name.endsWith(STRAY_SUFFIX)) {
+      } else if (name.endsWith(ASIDE_SUFFIX) || name.endsWith(STRAY_SUFFIX)) {
+        setAside.add(name);
+      } else {
         partitionFolder(disk, name, name, wanted, hasOthers).ifPresent(folders::add);
       }
     }
-    return new LogDirectory(disk, folders, futures, leftovers, expiring);
+    return new LogDirectory(disk, folders, futures, leftovers, setAside);
   }
 
   public static boolean isDeleted(String name) {

@@ -271,6 +271,7 @@ final class ShardOpening {
             || !resort.apply(partition.hasSingleReplica() && next.isImageCurrent(), isGivenUp)) {
           throw damage;
         }
+        folders.onKept();
       }
     }
   }

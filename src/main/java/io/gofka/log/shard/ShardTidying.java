@@ -68,6 +68,7 @@ public final class ShardTidying {
   void tidy() {
     table.partitions().forEach(this::tidy);
     proveOldTails();
+    expiry.enforceRetention();
   }
 
   /**

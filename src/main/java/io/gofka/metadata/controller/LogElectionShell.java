@@ -143,6 +143,10 @@ final class LogElectionShell {
 
   private LogElections.Moment moment() {
     return new LogElections.Moment(
-        log.nowMs(), heard, briefWaitMs, BRIEF_WAITS_PER_LONG_WAIT * briefWaitMs);
+        log.nowMs(),
+        heard,
+        briefWaitMs / BRIEF_WAIT_SESSIONS,
+        briefWaitMs,
+        BRIEF_WAITS_PER_LONG_WAIT * briefWaitMs);
   }
 }

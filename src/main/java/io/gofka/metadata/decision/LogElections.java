@@ -45,10 +45,12 @@ public final class LogElections {
    *
    * @param nowMs monotonic
    * @param heard whether a broker has sent a heartbeat within the session timeout
+   * @param graceMs how long an election that is safe waits for the other brokers' start
    * @param briefWaitMs how long a running broker's report is awaited
    * @param longWaitMs how long a replica is awaited that wasn't in sync
    */
-  public record Moment(long nowMs, IntPredicate heard, long briefWaitMs, long longWaitMs) {}
+  public record Moment(
+      long nowMs, IntPredicate heard, long graceMs, long briefWaitMs, long longWaitMs) {}
 
   /**
    * What a report has led to.
@@ -182,11 +184,27 @@ public final class LogElections {
     }
     reports.add(
         broker, state, ReportedLog.of(topic.partition(log.partition()), log), moment.nowMs());
-    return decide(image, topic, log.partition(), Set.of(), moment) instanceof Elected elected
-        ? new PartitionChange(state, topicRules.of(image, topic.name()))
-            .withWinner(elected)
-            .result()
-        : Optional.empty();
+    if (!(decide(image, topic, log.partition(), Set.of(), moment) instanceof Elected elected)) {
+      return Optional.empty();
+    }
+    TopicIdPartition id = topic.partition(log.partition());
+    ElectionRules rules = topicRules.of(image, topic.name());
+    Map<Integer, ReportedLog> reported = reports.of(image, id, state);
+    if (!rules.unclean()
+        && reports.waitedMs(id, state, moment.nowMs()) < moment.graceMs()
+        && state.replicas().stream()
+            .anyMatch(other -> !reported.containsKey(other) && mayStartSoon(image, other))) {
+      return Optional.empty();
+    }
+    return new PartitionChange(state, rules).withWinner(elected, reported).result();
+  }
+
+  /**
+   * Brokers that have crashed together start together. The longest log should win then: a later
+   * broker has to keep its further records, because the other logs may be snapshots.
+   */
+  private static boolean mayStartSoon(ClusterImage image, int brokerId) {
+    return image.broker(brokerId).filter(broker -> !broker.inControlledShutdown()).isPresent();
   }
 
   Outcome decide(

@@ -1,11 +1,15 @@
 package io.gofka.metadata.decision;
 
+import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.election.LogElection.Elected;
+import io.gofka.metadata.election.ReportedLog;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.UncleanElection;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -39,6 +43,8 @@ import java.util.function.IntPredicate;
  *       release can't report them. When ISR and ELR are empty then, the last known ELR has the last
  *       leader or the recovery's choice, which is elected. If the topic allows unclean elections,
  *       any replica is.
+ *   <li>Each election outside the ISR and ELR counts as unclean. It loses no record below the high
+ *       watermark of a listed replica whose log the winner has.
  *   <li>The leader epoch increases when the leader changes, also to none. As in Kafka since 3.6, it
  *       stays the same when the ISR shrinks. The partition epoch increases with every change.
  * </ol>
@@ -53,6 +59,9 @@ final class PartitionChange {
     /** If necessary, any replica, even if records are lost. */
     UNCLEAN
   }
+
+  /** A partition remembers so many unclean elections; older elections are merged. */
+  static final int MAX_UNCLEAN_ELECTIONS = 4;
 
   private final PartitionImage before;
   private final ElectionRules rules;
@@ -73,6 +82,8 @@ final class PartitionChange {
   private boolean endsLeaderEpoch;
   private boolean startsOver;
   private int uncleanLeaderEpoch;
+  private List<UncleanElection> uncleanElections;
+  private long winnersSafeEndOffset;
 
   PartitionChange(PartitionImage before, ElectionRules rules) {
     this.before = before;
@@ -86,6 +97,7 @@ final class PartitionChange {
     this.elr = before.elr();
     this.lastKnownElr = before.lastKnownElr();
     this.uncleanLeaderEpoch = before.uncleanLeaderEpoch();
+    this.uncleanElections = before.uncleanElections();
   }
 
   /**
@@ -121,6 +133,25 @@ final class PartitionChange {
   PartitionChange withWinner(Elected elected) {
     winner = Optional.of(elected);
     return this;
+  }
+
+  /**
+   * The same with the reported logs, which show the records that the election can't lose.
+   *
+   * @param reports by broker id; with the winner's report
+   */
+  PartitionChange withWinner(Elected elected, Map<Integer, ReportedLog> reports) {
+    InspectedLog chosen = reports.get(elected.leader()).log();
+    reports.forEach(
+        (id, report) -> {
+          InspectedLog log = report.log();
+          if (report.readable() && before.hadAllRecords(id) && log.isPrefixOf(chosen)) {
+            // An earlier election may have replaced records that this log takes for committed.
+            long safe = Math.min(log.highWatermark(), before.safeEndOffsetSince(log.lastEpoch()));
+            winnersSafeEndOffset = Math.max(winnersSafeEndOffset, safe);
+          }
+        });
+    return withWinner(elected);
   }
 
   /** A broker can't use its replica now: it is removed from the ISR and as leader. */
@@ -204,7 +235,8 @@ final class PartitionChange {
             removing,
             recovery,
             without(lastKnownElr, id -> !isIntact(id)),
-            uncleanLeaderEpoch);
+            uncleanLeaderEpoch,
+            uncleanElections);
     return after.equals(before) ? Optional.empty() : Optional.of(withNextPartitionEpoch(after));
   }
 
@@ -289,10 +321,12 @@ final class PartitionChange {
       }
     }
     if (winner.isPresent()) {
-      recovery = LeaderRecoveryState.RECOVERING;
-      uncleanLeaderEpoch = before.leaderEpoch() + 1;
       int id = winner.get().leader();
-      return winner.get().startsOver() ? electUncleanly(id) : electEligible(id);
+      if (winner.get().startsOver()) {
+        return electUncleanly(id);
+      }
+      markUnclean(winnersSafeEndOffset);
+      return electEligible(id);
     }
     if (!byLogs && rules.elr() && elr.isEmpty()) {
       for (int id : lastKnownElr) {
@@ -343,9 +377,23 @@ final class PartitionChange {
     isr = List.of(id);
     elr = List.of(); // The other logs may differ from the new leader's.
     lastKnownElr = List.of();
+    markUnclean(0);
+    return id;
+  }
+
+  private void markUnclean(long safeEndOffset) {
     recovery = LeaderRecoveryState.RECOVERING;
     uncleanLeaderEpoch = before.leaderEpoch() + 1;
-    return id;
+    List<UncleanElection> all = new ArrayList<>(before.uncleanElections());
+    if (all.isEmpty() && before.uncleanLeaderEpoch() != PartitionImage.NO_UNCLEAN_ELECTION) {
+      all.add(new UncleanElection(before.uncleanLeaderEpoch(), 0));
+    }
+    all.add(new UncleanElection(uncleanLeaderEpoch, safeEndOffset));
+    if (all.size() > MAX_UNCLEAN_ELECTIONS) {
+      long lowest = Math.min(all.remove(0).safeEndOffset(), all.get(0).safeEndOffset());
+      all.set(0, new UncleanElection(all.get(0).leaderEpoch(), lowest));
+    }
+    uncleanElections = safeEndOffset == 0 ? List.of() : all;
   }
 
   /**
@@ -365,7 +413,8 @@ final class PartitionChange {
         state.removingReplicas(),
         state.leaderRecoveryState(),
         state.intactReplicas(),
-        state.uncleanLeaderEpoch());
+        state.uncleanLeaderEpoch(),
+        state.uncleanElections());
   }
 
   private static List<Integer> without(List<Integer> ids, IntPredicate gone) {

@@ -22,6 +22,9 @@ import java.util.List;
  *     their start
  * @param uncleanLeaderEpoch of the latest election that may have lost committed records; {@link
  *     #NO_UNCLEAN_ELECTION} for none
+ * @param uncleanElections oldest first; each entry also stands for the unlisted elections between
+ *     the entry before and itself. Empty if nothing is known of them: a controller of release 0.4.0
+ *     drops the list.
  */
 public record PartitionImage(
     List<Integer> replicas,
@@ -35,7 +38,8 @@ public record PartitionImage(
     List<Integer> removingReplicas,
     LeaderRecoveryState leaderRecoveryState,
     List<Integer> intactReplicas,
-    int uncleanLeaderEpoch) {
+    int uncleanLeaderEpoch,
+    List<UncleanElection> uncleanElections) {
   public static final int NO_LEADER = -1;
   public static final int NO_UNCLEAN_ELECTION = -1;
 
@@ -48,6 +52,7 @@ public record PartitionImage(
     elr = List.copyOf(elr);
     lastKnownElr = List.copyOf(lastKnownElr);
     intactReplicas = List.copyOf(intactReplicas);
+    uncleanElections = List.copyOf(uncleanElections);
     addingReplicas = List.copyOf(addingReplicas);
     removingReplicas = List.copyOf(removingReplicas);
     requireSubset("ISR", isr, replicas);
@@ -59,6 +64,36 @@ public record PartitionImage(
         throw new IllegalArgumentException(id + " is in the ISR " + isr + " and the ELR " + elr);
       }
     }
+  }
+
+  /** Any unclean election may have lost any record. */
+  public PartitionImage(
+      List<Integer> replicas,
+      List<Integer> isr,
+      List<Integer> elr,
+      List<Integer> lastKnownElr,
+      int leader,
+      int leaderEpoch,
+      int partitionEpoch,
+      List<Integer> addingReplicas,
+      List<Integer> removingReplicas,
+      LeaderRecoveryState leaderRecoveryState,
+      List<Integer> intactReplicas,
+      int uncleanLeaderEpoch) {
+    this(
+        replicas,
+        isr,
+        elr,
+        lastKnownElr,
+        leader,
+        leaderEpoch,
+        partitionEpoch,
+        addingReplicas,
+        removingReplicas,
+        leaderRecoveryState,
+        intactReplicas,
+        uncleanLeaderEpoch,
+        List.of());
   }
 
   /** Without intact replicas, and without an unclean election. */
@@ -119,6 +154,25 @@ public record PartitionImage(
   /** Whether a disaster recovery has compared the logs, and its choice has yet to be elected. */
   public boolean awaitsRecoveredLeader() {
     return uncleanLeaderEpoch > leaderEpoch;
+  }
+
+  /**
+   * The offset below which no unclean election or disaster recovery after this leader epoch has
+   * lost a committed record; {@link Long#MAX_VALUE} if there was none.
+   */
+  public long safeEndOffsetSince(int epoch) {
+    if ((long) leaderEpoch - epoch >= RECOVERY_EPOCH_GAP) {
+      return 0;
+    }
+    long offset = Long.MAX_VALUE;
+    int listedEpoch = NO_UNCLEAN_ELECTION;
+    for (UncleanElection election : uncleanElections) {
+      listedEpoch = election.leaderEpoch();
+      if (listedEpoch > epoch) {
+        offset = Math.min(offset, election.safeEndOffset());
+      }
+    }
+    return uncleanLeaderEpoch > Math.max(epoch, listedEpoch) ? 0 : offset;
   }
 
   /** The first replica, which is the leader whenever possible. */

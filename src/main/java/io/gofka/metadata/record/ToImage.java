@@ -20,6 +20,7 @@ import io.gofka.metadata.image.QuorumHistory;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.UncleanElection;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
@@ -39,6 +40,7 @@ import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.TierPointerRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +57,10 @@ public final class ToImage {
   private ToImage() {}
 
   static PartitionImage partition(PartitionRecord record) {
+    List<UncleanElection> elections = new ArrayList<>(0);
+    for (var each : record.uncleanElections()) {
+      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset()));
+    }
     return new PartitionImage(
         record.replicas(),
         record.isr(),
@@ -67,10 +73,15 @@ public final class ToImage {
         record.removingReplicas(),
         LeaderRecoveryState.of(record.leaderRecoveryState()),
         record.intactReplicas(),
-        record.uncleanLeaderEpoch());
+        record.uncleanLeaderEpoch(),
+        elections);
   }
 
   static PartitionImage partition(PartitionChangeRecord record) {
+    List<UncleanElection> elections = new ArrayList<>(0);
+    for (var each : record.uncleanElections()) {
+      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset()));
+    }
     return new PartitionImage(
         record.replicas(),
         record.isr(),
@@ -83,7 +94,8 @@ public final class ToImage {
         record.removingReplicas(),
         LeaderRecoveryState.of(record.leaderRecoveryState()),
         record.intactReplicas(),
-        record.uncleanLeaderEpoch());
+        record.uncleanLeaderEpoch(),
+        elections);
   }
 
   /**

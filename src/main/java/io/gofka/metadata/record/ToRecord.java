@@ -17,6 +17,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.UncleanElection;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
@@ -36,7 +37,9 @@ import io.gofka.protocol.message.MirrorRecord;
 import io.gofka.protocol.message.MirrorRecord.MirrorRecordConfig;
 import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.PartitionChangeRecord.ChangeElection;
 import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.PartitionRecord.PartitionElection;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.TierPointerRecord;
@@ -69,6 +72,13 @@ public final class ToRecord {
   }
 
   public static PartitionRecord partition(UUID topicId, int partition, PartitionImage state) {
+    List<PartitionElection> elections = new ArrayList<>(0);
+    for (UncleanElection each : state.uncleanElections()) {
+      elections.add(
+          new PartitionElection()
+              .leaderEpoch(each.leaderEpoch())
+              .safeEndOffset(each.safeEndOffset()));
+    }
     return new PartitionRecord()
         .topicId(topicId)
         .partition(partition)
@@ -78,6 +88,7 @@ public final class ToRecord {
         .lastKnownElr(state.lastKnownElr())
         .intactReplicas(state.intactReplicas())
         .uncleanLeaderEpoch(state.uncleanLeaderEpoch())
+        .uncleanElections(elections)
         .leader(state.leader())
         .leaderEpoch(state.leaderEpoch())
         .partitionEpoch(state.partitionEpoch())
@@ -88,6 +99,11 @@ public final class ToRecord {
 
   public static PartitionChangeRecord partitionChange(
       UUID topicId, int partition, PartitionImage state) {
+    List<ChangeElection> elections = new ArrayList<>(0);
+    for (UncleanElection each : state.uncleanElections()) {
+      elections.add(
+          new ChangeElection().leaderEpoch(each.leaderEpoch()).safeEndOffset(each.safeEndOffset()));
+    }
     return new PartitionChangeRecord()
         .topicId(topicId)
         .partition(partition)
@@ -97,6 +113,7 @@ public final class ToRecord {
         .lastKnownElr(state.lastKnownElr())
         .intactReplicas(state.intactReplicas())
         .uncleanLeaderEpoch(state.uncleanLeaderEpoch())
+        .uncleanElections(elections)
         .leader(state.leader())
         .leaderEpoch(state.leaderEpoch())
         .partitionEpoch(state.partitionEpoch())

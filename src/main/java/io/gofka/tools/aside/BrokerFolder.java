@@ -9,7 +9,7 @@ public record BrokerFolder(int brokerId, ListedFolder listed) {
     return new TopicPartition(listed.topic(), listed.partition());
   }
 
-  /** Whether the folder may have the last copy of committed records, and never expires. */
+  /** Whether the folder may have the last copy of committed records. */
   public boolean isKept() {
     return listed.expiresAtMs() < 0;
   }

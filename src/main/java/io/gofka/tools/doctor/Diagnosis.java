@@ -13,11 +13,18 @@ import java.util.Optional;
 /**
  * All findings of one run.
  *
- * @param findings in the order of their checks
+ * @param findings in the order of their checks; but kept folders that fill a disk come first,
+ *     because they cause other findings
  */
 public record Diagnosis(List<Finding> findings) {
   public Diagnosis {
-    findings = findings.stream().sorted(Comparator.comparing(Finding::check)).toList();
+    Optional<Cause> first = Optional.of(Cause.KEPT_FOLDERS_FILL_DISK);
+    findings =
+        findings.stream()
+            .sorted(
+                Comparator.comparing((Finding each) -> !each.cause().equals(first))
+                    .thenComparing(Finding::check))
+            .toList();
   }
 
   public Status status() {

@@ -141,7 +141,7 @@ class SetAsideCommandTest {
   void unreadableFolderIsListedAndCanBeDeleted() throws Exception {
     String name = Kind.KEPT.nameFor("orders-0", new UUID(1, 1));
     Files.createDirectories(path(name).resolve(SetAsideNote.FILE));
-    assertSays("set-aside --topic orders", 0, "never unreadable");
+    assertSays("set-aside --topic orders", 0, "kept unreadable");
     assertSays("set-aside delete --yes " + name, 0, "Done.");
   }
 

@@ -6,6 +6,7 @@ import io.gofka.log.shard.ReplicatedShards.Broker;
 import io.gofka.log.shard.directory.SetAsideExpiry;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.UncleanElection;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.ForwardingDisk;
@@ -85,6 +86,29 @@ public final class DivergingShards {
 
   public void electUncleanly(int leader) {
     change(state().replicas(), List.of(leader), state().leaderEpoch() + 1);
+  }
+
+  /** As after a crash of all brokers: the leader has all committed records below the offset. */
+  public void electByLogs(int leader, long safeEndOffset) {
+    PartitionImage next = next(state(), state().replicas(), List.of(leader), 0);
+    int epoch = next.leaderEpoch();
+    cluster.change(
+        "t",
+        new PartitionImage(
+            next.replicas(),
+            next.isr(),
+            List.of(),
+            List.of(),
+            leader,
+            epoch,
+            next.partitionEpoch(),
+            List.of(),
+            List.of(),
+            next.leaderRecoveryState(),
+            List.of(),
+            epoch,
+            List.of(new UncleanElection(epoch, safeEndOffset))));
+    cluster.settle();
   }
 
   public void removeFirstReplica() {

@@ -424,7 +424,8 @@ public final class ReplicatedShards {
             List.of(),
             LeaderRecoveryState.RECOVERED,
             List.of(),
-            state.uncleanLeaderEpoch()));
+            state.uncleanLeaderEpoch(),
+            state.uncleanElections()));
     return ErrorCode.NONE;
   }
 

@@ -96,7 +96,7 @@ public final class ShardFixture {
   }
 
   /** From the next start on, the broker's registration is at this offset of the metadata. */
-  void registerAt(long brokerEpoch) {
+  public void registerAt(long brokerEpoch) {
     replicas = new ReplicaSettings(brokerEpoch, 30_000, 5_000, false);
   }
 

@@ -46,6 +46,7 @@ abstract class ElectionFixture {
   final Map<Integer, UUID> disks = new HashMap<>();
   ClusterImage image = Images.cluster();
   long nowMs;
+  long graceMs;
 
   void cluster(int minIsr) {
     apply(FeatureDecisions.firstLevels());
@@ -125,7 +126,7 @@ abstract class ElectionFixture {
   }
 
   LogElections.Moment moment() {
-    return new LogElections.Moment(nowMs, id -> true, BRIEF_MS, LONG_MS);
+    return new LogElections.Moment(nowMs, id -> true, graceMs, BRIEF_MS, LONG_MS);
   }
 
   <R> R run(Steps<R> steps) {

@@ -17,6 +17,7 @@ import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.ReportReplicasCommand;
 import io.gofka.protocol.message.ReportReplicasCommand.ReplicaLogReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,106 @@ class LogElectionsTest extends ElectionFixture {
     assertLeads(3);
     assertEquals(LeaderRecoveryState.RECOVERING, state().leaderRecoveryState());
     assertEquals(List.of(List.of(1), List.of(2)), List.of(state().elr(), state().intactReplicas()));
+  }
+
+  /** Also if the third broker was killed a moment earlier, and has left the ISR. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void longestLogWinsIfItsBrokerStartsAMomentLater(boolean hasLeftIsr) {
+    graceMs = 5_000;
+    cluster(2);
+    if (hasLeftIsr) {
+      fence(1);
+    }
+    fence(1, 2, 3);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    nowMs += graceMs - 1;
+    report(3, log(5));
+    assertFalse(state().hasLeader());
+    start(Found.WHOLE, 1);
+    report(1, log(5, 5));
+    assertLeads(1);
+  }
+
+  @Test
+  void deadBrokerIsAwaitedOnlyForTheGrace() {
+    graceMs = 5_000;
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    nowMs += graceMs;
+    report(3, log(5, 5));
+    assertLeads(3);
+  }
+
+  @Test
+  void brokerThatWasStoppedIsNotAwaited() {
+    graceMs = 5_000;
+    cluster(2);
+    apply(List.of(ToRecord.brokerChange(image.brokers().get(1), true, true)));
+    fence(2, 3);
+    start(Found.WHOLE, 2, 3);
+    report(2, log(5));
+    report(3, log(5, 5));
+    assertLeads(3);
+  }
+
+  @Test
+  void eachElectionKeepsTheRecordsBelowItsWinnersHighWatermark() {
+    cluster(2);
+    List<Integer> epochs = new ArrayList<>(List.of(5));
+    for (int round = 1; round <= 6; round++) {
+      electWith(log(epochs.stream().mapToInt(Integer::intValue).toArray()).highWatermark(round));
+      epochs.add(state().leaderEpoch());
+    }
+    // The first three elections are merged.
+    assertEquals(
+        List.of(1L, 1L, 1L, 4L, 5L, 6L, Long.MAX_VALUE),
+        epochs.stream().map(state()::safeEndOffsetSince).toList());
+  }
+
+  @Test
+  void winnerFromBeforeAnElectionProvesNoMoreThanThatElection() {
+    cluster(2);
+    electWith(log(5).highWatermark(1));
+    int epoch = state().leaderEpoch();
+    electWith(log(5, 5, 5).highWatermark(3));
+    assertEquals(1, state().safeEndOffsetSince(epoch));
+  }
+
+  @Test
+  void electionsThatRelease040HasRecordedMayHaveLostAnyRecord() {
+    cluster(2);
+    electWith(log(5).highWatermark(1));
+    int epoch = state().leaderEpoch();
+    var next = PartitionChange.withNextPartitionEpoch(state());
+    apply(List.of(ToRecord.partitionChange(TOPIC, 0, next).uncleanElections(List.of())));
+    assertEquals(0, state().safeEndOffsetSince(5));
+    electWith(log(5, epoch).highWatermark(2));
+    assertEquals(0, state().safeEndOffsetSince(5));
+    assertEquals(2, state().safeEndOffsetSince(epoch));
+  }
+
+  @Test
+  void highWatermarkOfAReplicaThatWasOutOfSyncProvesNothing() {
+    cluster(2);
+    fence(1);
+    fence(2, 3);
+    start(Found.WHOLE, 1, 2, 3);
+    report(1, log(5, 5).highWatermark(2));
+    report(2, log(5).highWatermark(1));
+    report(3, log(5));
+    assertLeads(1);
+    assertEquals(1, state().safeEndOffsetSince(5));
+  }
+
+  /** All brokers are killed, and return with this log. */
+  private void electWith(ReplicaLogReport log) {
+    start(Found.WHOLE, 1, 2, 3);
+    List.of(1, 2, 3).forEach(id -> report(id, log));
+    assertLeads(state().leader());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.UncleanElection;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -84,7 +85,10 @@ final class RandomImages {
         random.nextInt(99),
         some(replicas),
         some(replicas),
-        random.nextBoolean() ? LeaderRecoveryState.RECOVERED : LeaderRecoveryState.RECOVERING);
+        random.nextBoolean() ? LeaderRecoveryState.RECOVERED : LeaderRecoveryState.RECOVERING,
+        elr,
+        replicas.size(),
+        elr.stream().map(id -> new UncleanElection(id, 10L * id)).toList());
   }
 
   ClusterImage next() {

@@ -312,7 +312,7 @@ final class ModelCluster {
             .brokerId(brokerId)
             .incarnationId(image.brokers().get(brokerId).incarnationId())
             .logs(List.of(log));
-    var moment = new LogElections.Moment(clock.nowMs(), id -> node(id).isUp, 30_000, 300_000);
+    var moment = new LogElections.Moment(clock.nowMs(), id -> node(id).isUp, 0, 30_000, 300_000);
     var decision = decisions.logElections().onReport(image, command, moment);
     commit(decision.records());
     decision.reply().rethrowBug();

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Deletes a shard's expiring set-aside folders, or keeps them for good if they may have become the
- * last copy. Without such folders it does nothing. On the shard's thread.
+ * Deletes a shard's expiring set-aside folders, or turns them into kept folders if they may have
+ * become the last copy. Without set-aside folders it does nothing. On the shard's thread.
  */
 public final class SetAsideExpiry {
   private static final Logger LOG = Loggers.of(ShardFolders.class);
@@ -48,6 +48,7 @@ public final class SetAsideExpiry {
   // Both by the name of the log directory. A directory in the map has a check pending.
   private final Map<String, List<SetAsideFolder>> watched = new HashMap<>();
   private final Set<String> shortOfRoom = new HashSet<>();
+  private Optional<KeptRetention> retention = Optional.empty();
 
   public SetAsideExpiry(
       PartitionTable table,
@@ -68,7 +69,23 @@ public final class SetAsideExpiry {
   /** Watches the folders of earlier runs. */
   public void start() {
     for (LogDirectory directory : directories.all()) {
-      directory.expiring().forEach(name -> watch(directory, name));
+      for (String name : directory.setAside()) {
+        if (name.endsWith(LogDirectory.ASIDE_SUFFIX)) {
+          watch(directory, name);
+        } else {
+          folders.onKept();
+        }
+      }
+    }
+  }
+
+  /** Deletes the kept folders whose records are all past their topic's retention. */
+  public void enforceRetention() {
+    if (retention.isEmpty() && folders.mayHaveNewKept()) {
+      retention = Optional.of(new KeptRetention(table, loop, work, directories, folders));
+    }
+    if (retention.isPresent()) {
+      retention.get().enforce();
     }
   }
 
@@ -137,6 +154,7 @@ public final class SetAsideExpiry {
     if (watched.containsKey(directory.name())) {
       shortOfRoom.add(directory.name());
     }
+    enforceRetention();
   }
 
   private void checkLater(LogDirectory directory) {
@@ -190,7 +208,7 @@ public final class SetAsideExpiry {
     }
     Optional<PartitionImage> state = SetAsideRules.stateOf(table.image(), note.partition());
     return state.isPresent()
-        ? SetAsideRules.forUncompared(state.get(), note.leaderEpoch())
+        ? SetAsideRules.forFolder(state.get(), note)
         : Optional.of(SetAsideRules.forUnassigned(table.image(), note.partition()));
   }
 

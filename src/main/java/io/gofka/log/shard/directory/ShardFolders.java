@@ -67,6 +67,8 @@ public final class ShardFolders {
   // Filled by the worker.
   private final Queue<Renamed> unneeded = new ConcurrentLinkedQueue<>();
 
+  private volatile boolean mayHaveNewKept;
+
   private record Renamed(LogDirectory directory, String folder) {}
 
   /** A folder to be removed while its partition is served from another directory. */
@@ -148,6 +150,9 @@ public final class ShardFolders {
             renamed,
             full -> {
               release(folder);
+              if (renamed.endsWith(LogDirectory.STRAY_SUFFIX)) {
+                onKept();
+              }
               done.accept(full);
             },
             failure -> {
@@ -291,6 +296,22 @@ public final class ShardFolders {
       ShardSetAside.logUnreadable(directory, stray, unreadable);
     }
     disk.rename(folder, stray);
+    onKept();
+  }
+
+  /** On any thread: a kept folder may exist now, or once the ordered worker has done its work. */
+  public void onKept() {
+    mayHaveNewKept = true;
+  }
+
+  /** Whether {@link #onKept} was called since {@link #onKeptListed}. */
+  boolean mayHaveNewKept() {
+    return mayHaveNewKept;
+  }
+
+  /** To be called before the ordered worker is asked to list the log directories. */
+  void onKeptListed() {
+    mayHaveNewKept = false;
   }
 
   /** Deletes the folders that the start has found to be of no use. */

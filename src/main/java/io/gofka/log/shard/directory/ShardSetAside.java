@@ -75,6 +75,8 @@ public final class ShardSetAside {
     log(directory, name, note);
     if (note.reason().kind() == Kind.EXPIRING) {
       expiry.watch(directory, name);
+    } else {
+      folders.onKept();
     }
   }
 
@@ -197,8 +199,7 @@ public final class ShardSetAside {
   }
 
   private SetAsideNote judged(SetAsideNote found, PartitionImage state, SetAsideReason usual) {
-    return found.with(
-        SetAsideRules.forUncompared(state, found.leaderEpoch()).orElse(usual), loop.timestampMs());
+    return found.with(SetAsideRules.forFolder(state, found).orElse(usual), loop.timestampMs());
   }
 
   // ---- damaged logs
@@ -248,7 +249,8 @@ public final class ShardSetAside {
                 }
               });
         });
-    // Also if only the sync after the rename fails.
+    // Either kind may exist, also if only the sync after the rename fails.
+    folders.onKept();
     expiry.watch(
         partition.directory(),
         Kind.EXPIRING.nameFor(LogDirectory.folderOf(partition.id()), unique));

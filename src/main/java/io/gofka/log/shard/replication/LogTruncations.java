@@ -1,10 +1,12 @@
 package io.gofka.log.shard.replication;
 
+import io.gofka.log.aside.SetAsideFolder.Kind;
 import io.gofka.log.aside.SetAsideNote;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.DamagedRangesException;
+import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.TruncationCheck;
@@ -207,7 +209,9 @@ public final class LogTruncations {
       Consumer<Boolean> done) {
     PartitionLog log = partition.log();
     log.prepareFullTruncation();
-    if (reason.isEmpty() || log.batchesEndOffset() == log.logStartOffset()) {
+    if (reason.isEmpty()
+        || log.batchesEndOffset() == log.logStartOffset()
+        || (reason.get().kind() == Kind.KEPT && isPastRetention(partition))) {
       afterDiskTasks(partition, done, () -> apply(partition, truncation, done));
       return;
     }
@@ -219,6 +223,19 @@ public final class LogTruncations {
     }
     SetAsideNote note = note(partition, log.logStartOffset(), reason.get());
     afterDiskTasks(partition, done, () -> moveAndApply(partition, note, truncation, done));
+  }
+
+  /** The folder would last until the next check, while the new log may need its room. */
+  private boolean isPastRetention(ShardPartition partition) {
+    LogConfig config = table.configOf(partition.id().topic());
+    long newestMs =
+        partition.log().segments().stream()
+            .mapToLong(segment -> segment.newestMs(config.moves()))
+            .max()
+            .orElseThrow();
+    return table.hasCurrentSettings()
+        && SetAsideRules.stateOf(table.image(), partition.id()).isPresent()
+        && SetAsideRules.isPastRetention(config, newestMs, loop.timestampMs());
   }
 
   private void moveAndApply(

@@ -239,7 +239,7 @@ public final class ShardAdoptions {
     }
     return log.highWatermark() > pointer.nextOffset()
         ? SetAsideReason.COMMITTED
-        : SetAsideRules.forUncompared(partition.image(), lastEpoch)
+        : SetAsideRules.forUncompared(partition.image(), lastEpoch, log.logEndOffset())
             .orElse(SetAsideReason.COPIED_AGAIN);
   }
 

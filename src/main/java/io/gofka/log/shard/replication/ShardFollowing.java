@@ -432,7 +432,9 @@ public final class ShardFollowing {
             start.offset(),
             () ->
                 SetAsideRules.forUncompared(
-                    partition.image(), partition.replicaLog().lastRecordEpoch()));
+                    partition.image(),
+                    partition.replicaLog().lastRecordEpoch(),
+                    partition.log().logEndOffset()));
       } else if (next instanceof ReplicateAgain) {
         startAt(partition, followed, 0, () -> Optional.of(SetAsideReason.COPIED_AGAIN));
       }

@@ -10,9 +10,9 @@ import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.cluster.ClusterFacts.LogDirectory;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -28,49 +28,103 @@ public final class DiskChecks {
 
   private DiskChecks() {}
 
+  /** The space of a directory's disk, and the kept folders in that directory. */
+  private record Space(int nodeId, long totalBytes, long usableBytes, long keptBytes) {
+    double freePart() {
+      return (double) usableBytes / totalBytes;
+    }
+
+    double keptPart() {
+      return (double) keptBytes / totalBytes;
+    }
+
+    boolean isFilledByKept() {
+      return freePart() < SCARCE && keptPart() >= CRITICAL;
+    }
+  }
+
   static List<Finding> disks(ClusterFacts facts) {
     Verdict verdict = new Verdict(Check.DISKS);
-    Map<String, Double> freeParts = new TreeMap<>();
+    Map<String, Space> spaces = spaces(facts);
     for (LogDirectory directory : verdict.use(facts.directories())) {
-      String place = directory.path() + " on node " + directory.brokerId();
+      String place = placeOf(directory);
       if (directory.isOffline()) {
         verdict.fail(
             Cause.DIRECTORY_OFFLINE,
             "The log directory " + place + " is offline.",
-            "Repair or replace its disk; the broker's log has the error.");
-      } else if (directory.totalBytes() > 0) {
-        freeParts.put(place, (double) directory.usableBytes() / directory.totalBytes());
-      } else {
+            Optional.ofNullable(spaces.get(place))
+                .filter(space -> space.freePart() < CRITICAL)
+                .map(space -> "Its disk is full. " + remedyFor(space))
+                .orElse("Repair or replace its disk; the broker's log has the error."));
+      } else if (directory.totalBytes() <= 0) {
         verdict.gap("The free space of " + place + " is unknown.");
       }
     }
-    // Only these descriptions have the directories of the metadata.
     for (DescribedNode node : verdict.use(facts.describedNodes())) {
       for (DescribedDirectory directory : node.directories()) {
-        String place = directory.path() + " on node " + ClusterFacts.nameOf(node);
+        String place = placeOf(node, directory);
         judgeHealth(place, DiskHealth.of(directory.diskHealth()), verdict);
-        if (directory.totalBytes() > 0) {
-          freeParts.put(place, (double) directory.usableBytes() / directory.totalBytes());
-        } else {
+        if (directory.totalBytes() <= 0) {
           verdict.gap("The free space of " + place + " is unknown.");
         }
       }
     }
-    freeParts.forEach((place, free) -> judge(place, free, verdict));
+    spaces.forEach((place, space) -> judge(place, space, verdict));
     if (verdict.use(facts.shared()).stream().anyMatch(ClusterFacts.SharedSettings::recoveryHold)) {
       verdict.warn(
           Cause.RECOVERY_HOLD,
           RECOVERY_HOLD + " is set: retention, compaction and mirrors pause, so the disks fill up.",
           "Check the users, the ACLs and the settings of the topics, then run 'gofka metadata end-hold'.");
     }
-    double least = freeParts.values().stream().min(Comparator.naturalOrder()).orElse(1.0);
+    double least = spaces.values().stream().mapToDouble(Space::freePart).min().orElse(1.0);
     return verdict.orPassed("The fullest disk has " + percent(least) + " free.");
+  }
+
+  /** By place. Only the nodes' descriptions have the directories of the metadata. */
+  private static Map<String, Space> spaces(ClusterFacts facts) {
+    Map<String, Space> spaces = new TreeMap<>();
+    for (LogDirectory each : facts.directories().items()) {
+      if (each.totalBytes() > 0) {
+        long keptBytes = keptBytes(facts, each.brokerId(), each.path());
+        spaces.put(
+            placeOf(each),
+            new Space(each.brokerId(), each.totalBytes(), each.usableBytes(), keptBytes));
+      }
+    }
+    for (DescribedNode node : facts.describedNodes().items()) {
+      for (DescribedDirectory each : node.directories()) {
+        if (each.totalBytes() > 0) {
+          long keptBytes = keptBytes(facts, node.nodeId(), each.path());
+          spaces.put(
+              placeOf(node, each),
+              new Space(node.nodeId(), each.totalBytes(), each.usableBytes(), keptBytes));
+        }
+      }
+    }
+    return spaces;
+  }
+
+  private static long keptBytes(ClusterFacts facts, int brokerId, String path) {
+    return facts.setAside().items().stream()
+        .filter(it -> it.isKept() && it.brokerId() == brokerId)
+        .filter(it -> it.listed().directory().equals(path))
+        .mapToLong(it -> it.listed().sizeBytes())
+        .sum();
+  }
+
+  private static String placeOf(LogDirectory directory) {
+    return directory.path() + " on node " + directory.brokerId();
+  }
+
+  private static String placeOf(DescribedNode node, DescribedDirectory directory) {
+    return directory.path() + " on node " + ClusterFacts.nameOf(node);
   }
 
   /** Folders that expire come from ordinary failovers, and are no problem. */
   static List<Finding> setAside(ClusterFacts facts) {
     Verdict verdict = new Verdict(Check.SET_ASIDE);
     List<BrokerFolder> folders = verdict.use(facts.setAside());
+    spaces(facts).forEach((place, space) -> judgeKept(place, space, verdict));
     List<String> kept =
         folders.stream()
             .filter(BrokerFolder::isKept)
@@ -90,6 +144,21 @@ public final class DiskChecks {
             : "Only as a precaution: "
                 + Counts.of(folders.size(), "folder")
                 + ", which will expire.");
+  }
+
+  private static void judgeKept(String place, Space space, Verdict verdict) {
+    if (!space.isFilledByKept()) {
+      return;
+    }
+    Finding finding =
+        Finding.warning(
+            Check.SET_ASIDE,
+            Cause.KEPT_FOLDERS_FILL_DISK,
+            "Kept folders take %s of the disk of %s, which has only %s free."
+                .formatted(percent(space.keptPart()), place, percent(space.freePart())),
+            "'gofka set-aside --broker %s' lists the folders. Save what you need with 'gofka set-aside print FOLDER', then run 'gofka set-aside delete FOLDER'."
+                .formatted(space.nodeId()));
+    verdict.add(space.freePart() < CRITICAL ? finding.withStatus(Finding.Status.FAILURE) : finding);
   }
 
   private static void judgeHealth(String place, DiskHealth health, Verdict verdict) {
@@ -115,15 +184,21 @@ public final class DiskChecks {
         .collect(Collectors.toSet());
   }
 
-  private static void judge(String place, double freePart, Verdict verdict) {
+  private static void judge(String place, Space space, Verdict verdict) {
+    double freePart = space.freePart();
     String text = "The disk of " + place + " has only " + percent(freePart) + " free.";
-    String remedy =
-        "Enlarge the disk, lower retention.ms or retention.bytes, or move replicas away.";
+    String remedy = remedyFor(space);
     if (freePart < CRITICAL) {
       verdict.fail(Cause.DISK_NEARLY_FULL, text, remedy);
     } else if (freePart < SCARCE) {
       verdict.warn(Cause.DISK_NEARLY_FULL, text, remedy);
     }
+  }
+
+  private static String remedyFor(Space space) {
+    return space.isFilledByKept()
+        ? "Delete the kept folders that 'gofka set-aside' lists, or enlarge the disk."
+        : "Enlarge the disk, lower retention.ms or retention.bytes, or move replicas away.";
   }
 
   private static String percent(double part) {

@@ -77,7 +77,7 @@ class SetAsideTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 3})
-  void recordsThatAnUncleanElectionCutsAreKeptForGood(int offset) throws IOException {
+  void recordsThatAnUncleanElectionCutsAreKeptAlsoOnAFullDisk(int offset) throws IOException {
     byte[] branch = shards.divergeAt(offset);
     shards.electUncleanly(2);
     shards.elect(3, 2);
@@ -151,6 +151,20 @@ class SetAsideTest {
     shards.checkAfter(0);
 
     assertSetAside("KEPT UNCLEAN_ELECTION 3-7");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7,EXPIRING DIVERGED 3-7", "6,KEPT UNCLEAN_ELECTION 3-7"})
+  void failedLeadersEndStillExpiresIfAnElectionHasKeptItsOffsets(long safeEnd, String expected)
+      throws IOException {
+    shards.divergeAt(3);
+    shards.elect(2, 3);
+    shards.reconnect();
+    shards.append(4);
+    shards.electByLogs(2, safeEnd);
+    shards.checkAfter(0);
+
+    assertSetAside(expected);
   }
 
   @Test
@@ -430,6 +444,21 @@ class SetAsideTest {
     assertEquals(
         isUnclean ? List.of("KEPT UNCLEAN_ELECTION 0-7") : List.of(),
         DivergingShards.setAside(one.disk()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7,0", "6,1"})
+  void logBeforeTheLeadersStartIsDeletedIfTheElectionHasKeptItsOffsets(long safeEnd, int kept)
+      throws IOException {
+    shards.append(7);
+    shards.isolate();
+    shards.electByLogs(2, safeEnd);
+    shards.append(3);
+    cluster.deleteBefore(shards.id, 10);
+    shards.reconnect();
+
+    assertTrue(shards.state().isr().contains(1));
+    assertEquals(kept, DivergingShards.setAside(one.disk()).size());
   }
 
   private void electSecond(boolean isUnclean) {

@@ -15,10 +15,12 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.support.InCi;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Folders that a start finds without a replica. */
@@ -63,6 +65,27 @@ class UnassignedFoldersTest extends TwoDirectories {
     restartAndWait();
 
     assertEquals(List.of("KEPT REASSIGNED 0-3"), setAside(memoryA));
+  }
+
+  /** Only the folder's own topic has a say, and only with settings that are known to be current. */
+  @ParameterizedTest
+  @CsvSource({"true,true,0", "false,true,1", "true,false,1"})
+  void retentionDeletesALogThatTheStartHasKept(boolean isSameTopic, boolean isRegistered, int left)
+      throws IOException {
+    appendMany(0, 3);
+    var elsewhere = new PartitionImage(List.of(2), List.of(2), 2, 1, 1);
+    UUID topicId = isSameTopic ? TOPIC.id() : new UUID(1, 1);
+    fixture.unseen(
+        Images.with(
+            Images.without(fixture.image(), TOPIC),
+            new TopicImage(topicId, "topic", List.of(elsewhere))));
+    fixture.registerAt(fixture.image().metadataOffset() + (isRegistered ? 0 : 1));
+    restartAndWait();
+    host.elapse(Duration.ofDays(8).toMillis());
+    fixture.shard().tidy();
+    host.runAll();
+
+    assertEquals(left, setAside(memoryA).size());
   }
 
   @Test

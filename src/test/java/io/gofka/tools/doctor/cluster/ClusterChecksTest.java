@@ -17,14 +17,17 @@ import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedPort;
+import io.gofka.protocol.message.ListSetAsideResponse.ListedFolder;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.ControllerRole;
 import io.gofka.tools.admin.ClusterDescription.Node;
 import io.gofka.tools.admin.ClusterDescription.Quorum;
+import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
+import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
 import io.gofka.tools.doctor.PortKind;
@@ -56,6 +59,7 @@ class ClusterChecksTest {
   private final List<MetadataResponseBroker> brokers = new ArrayList<>();
   private final List<Node> voters = new ArrayList<>();
   private final List<LogDirectory> directories = new ArrayList<>();
+  private final List<BrokerFolder> setAside = new ArrayList<>();
   private final List<OpenTransaction> transactions = new ArrayList<>();
   private final DescribeDamageResponse damage = new DescribeDamageResponse();
   private Quorum quorum = new Quorum(OptionalInt.of(1), 1, 1);
@@ -98,7 +102,7 @@ class ClusterChecksTest {
             Known.all(List.of(rules)),
             Known.all(List.of()),
             Known.all(directories),
-            Known.all(List.of()),
+            Known.all(setAside),
             Known.all(List.of(BrokerDamage.of(1, damage))),
             Known.all(List.of(new ClusterFacts.SharedSettings(false, ProtectionRule.NONE))),
             Known.all(transactions),
@@ -297,6 +301,44 @@ class ClusterChecksTest {
     own.totalBytes(-1);
     directories.set(0, new LogDirectory(1, "/data", true, -1, -1));
     assertProblems("FAILURE DIRECTORY_OFFLINE", "NOT_CHECKED DISKS");
+  }
+
+  @Test
+  void keptFoldersThatFillADiskComeFirstAndNobodyIsToldToReplaceIt() {
+    var own = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(0);
+    nodes.get(0).directories().add(own);
+    directories.add(new LogDirectory(1, "/data", true, -1, -1));
+    partition = layout(2, List.of(1, 2, 3), List.of(2, 3));
+    var folder = new ListedFolder().topic("orders").directory("/data").expiresAtMs(-1);
+    setAside.add(new BrokerFolder(1, folder.sizeBytes(55)));
+
+    List<Finding> findings = new Diagnosis(findings()).findings();
+    assertEquals(
+        "Kept folders take 55% of the disk of /data on node 1, which has only 0% free.",
+        findings.get(0).text());
+    assertEquals(Status.FAILURE, findings.get(0).status());
+    assertFalse(findings.toString().contains("replace"), findings::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1,/data,-1,5,14,true",
+    "1,/data,-1,4,14,false",
+    "1,/data,-1,55,15,false",
+    "1,/data,1000,55,14,false",
+    "1,/other,-1,55,14,false",
+    "2,/data,-1,55,14,false"
+  })
+  void onlyLargeKeptFoldersOnAScarceDiskAreSaidToFillIt(
+      int brokerId, String path, long expiresAtMs, long bytes, long freeBytes, boolean isSaid) {
+    directories.add(new LogDirectory(1, "/data", false, 100, freeBytes));
+    var folder = new ListedFolder().directory(path).expiresAtMs(expiresAtMs).sizeBytes(bytes);
+    setAside.add(new BrokerFolder(brokerId, folder.topic("orders")));
+
+    assertEquals(
+        isSaid,
+        findings().stream()
+            .anyMatch(it -> it.cause().equals(Optional.of(Cause.KEPT_FOLDERS_FILL_DISK))));
   }
 
   @ParameterizedTest

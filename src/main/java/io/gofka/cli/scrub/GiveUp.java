@@ -2,6 +2,8 @@ package io.gofka.cli.scrub;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.topic.TopicLookup;
+import io.gofka.client.Gofka;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.Partial;
 import io.gofka.common.TopicPartition;
@@ -15,18 +17,23 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code gofka scrub --give-up}: scrubs, names the lost offsets, asks, and gives them up. */
-record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, TopicDescription topic) {
+record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Gofka kafka) {
   /** Returns the exit code. */
   int carryOut() throws InterruptedException {
     Partial<List<BrokerDamage>> reports = run.scrub();
-    Partial<List<LostRecords>> unopened = WaitingReplicas.find(run, reports.value());
-    var waiting = new WaitingReplicas(run, connection.known(unopened));
-    boolean hasEndedWaits =
-        !unopened.value().isEmpty() && plan.confirms(connection, waiting::print);
-    if (hasEndedWaits) {
+    List<LostRecords> named = new ArrayList<>();
+    boolean hasEndedWaits = false;
+    // A log may wait again at later offsets, and a report lists only so many logs.
+    for (var waiting = findWaiting(reports, named);
+        !waiting.offsets().isEmpty() && plan.confirms(connection, waiting::print);
+        waiting = findWaiting(reports, named)) {
+      hasEndedWaits = true;
       waiting.giveUp();
       reports = run.scrub();
       if (!connection.json()) {
@@ -35,8 +42,7 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     }
     Partial<List<LostRecords>> lost = findLost(reports.value());
     boolean isConfirmed =
-        !lost.value().isEmpty()
-            && plan.confirms(connection, out -> print(topic.name(), lost.value(), out));
+        !lost.value().isEmpty() && plan.confirms(connection, out -> print(lost.value(), out));
     if (isConfirmed) {
       lost.value().forEach(each -> connection.await(each.giveUp(run.admin().tools())));
       connection.known(run.awaitRepairs());
@@ -46,7 +52,8 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     var report = new ScrubReport(connection.known(reports));
     if (connection.json()) {
       JsonObject json = report.json().put("lost", json(lost.value())).put("confirmed", isConfirmed);
-      json.put("waiting", waiting.json()).put("waitingConfirmed", hasEndedWaits);
+      json.put("waiting", new WaitingReplicas(run, named).json())
+          .put("waitingConfirmed", hasEndedWaits);
       connection.out().println(connection.marked(json).encodePrettily());
     } else if (isConfirmed || hasEndedWaits) {
       report.print(connection);
@@ -60,7 +67,19 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
     return report.exitCode(connection);
   }
 
+  /** The offsets of waiting replicas that aren't {@code named} yet, and are added there. */
+  private WaitingReplicas findWaiting(
+      Partial<List<BrokerDamage>> reports, List<LostRecords> named) {
+    List<LostRecords> found =
+        connection.known(WaitingReplicas.find(run, reports.value())).stream()
+            .filter(each -> !named.contains(each))
+            .toList();
+    named.addAll(found);
+    return new WaitingReplicas(run, found);
+  }
+
   private Partial<List<LostRecords>> findLost(List<BrokerDamage> reports) {
+    Map<String, TopicDescription> topics = new HashMap<>();
     List<Partial<List<LostRecords>>> answers = new ArrayList<>();
     for (Node broker : run.brokers()) {
       reports.stream()
@@ -68,25 +87,29 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
           .flatMap(report -> report.ranges().stream())
           .map(DamagedRange::partition)
           .distinct()
-          .filter(partition -> leads(broker, partition))
+          .filter(partition -> leads(broker, partition, topics))
           .map(partition -> LostRecords.find(run.admin().tools(), broker, partition))
           .forEach(answer -> answers.add(connection.await(answer)));
     }
     return BrokerSurvey.joined(answers);
   }
 
-  private boolean leads(Node broker, TopicPartition partition) {
+  private boolean leads(
+      Node broker, TopicPartition partition, Map<String, TopicDescription> topics) {
+    TopicDescription topic =
+        topics.computeIfAbsent(
+            partition.topic(), name -> TopicLookup.find(connection, kafka, name));
     return topic.partitions().stream()
         .anyMatch(
             it -> it.number() == partition.partition() && it.leader().orElse(-1) == broker.id());
   }
 
-  static void print(String topic, List<LostRecords> lost, PrintWriter out) {
+  static void print(List<LostRecords> lost, PrintWriter out) {
     List<String> gaps = lost.stream().flatMap(each -> each.places().stream()).toList();
     if (!gaps.isEmpty()) {
       out.println("No replica has a good copy of:");
       gaps.forEach(place -> out.println("  " + place));
-      out.println("Giving these offsets up can't be undone. " + consequence(topic));
+      out.println("Giving these offsets up can't be undone. " + consequences(lost));
     }
     if (!unfitting(lost).isEmpty()) {
       out.println("Only replicas that have compacted differently have a copy of:");
@@ -110,6 +133,13 @@ record GiveUp(ClientConnection connection, PlanOptions plan, ScrubRun run, Topic
           .forEach(place -> connection.out().println("Gave up " + place + "."));
       unfitting(lost).forEach(place -> connection.out().println("Took a copy of " + place + "."));
     }
+  }
+
+  static String consequences(List<LostRecords> lost) {
+    return lost.stream()
+        .map(each -> consequence(each.partition().topic()))
+        .distinct()
+        .collect(Collectors.joining(" "));
   }
 
   private static String consequence(String topic) {

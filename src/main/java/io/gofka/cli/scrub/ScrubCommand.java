@@ -5,7 +5,6 @@ import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Gofka;
-import io.gofka.client.TopicDescription;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.scrub.BrokerDamage;
 import io.gofka.tools.scrub.ScrubAdmin;
@@ -50,7 +49,7 @@ public final class ScrubCommand implements Callable<Integer> {
   @Option(
       names = "--give-up",
       description =
-          "After the scrub, name the topic's offsets of which no replica has a good copy, and"
+          "After the scrub, name the offsets of which no replica has a good copy, and"
               + " remove them. Asks first. All replicas must run.")
   private boolean giveUp;
 
@@ -58,8 +57,8 @@ public final class ScrubCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (giveUp && (topic == null || status)) {
-      throw connection.mistake("--give-up needs a topic, and can't be used with --status");
+    if (giveUp && status) {
+      throw connection.mistake("--give-up can't be used with --status");
     }
     if (!giveUp && !plan.asks()) {
       throw connection.mistake("--yes and --dry-run need --give-up");
@@ -69,11 +68,11 @@ public final class ScrubCommand implements Callable<Integer> {
 
   private int scrub(Gofka kafka) throws InterruptedException {
     Optional<String> name = Optional.ofNullable(topic);
-    Optional<TopicDescription> found = name.map(it -> TopicLookup.find(connection, kafka, it));
+    name.ifPresent(it -> TopicLookup.find(connection, kafka, it));
     var admin = new ScrubAdmin(Tools.of(kafka), name);
     var run = ScrubRun.of(connection, admin);
     if (giveUp) {
-      return new GiveUp(connection, plan, run, found.orElseThrow()).carryOut();
+      return new GiveUp(connection, plan, run, kafka).carryOut();
     }
     List<BrokerDamage> brokers =
         status

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The output of {@code gofka scrub}, for people and for programs. */
 record ScrubReport(List<BrokerDamage> brokers) {
@@ -45,14 +46,17 @@ record ScrubReport(List<BrokerDamage> brokers) {
     table().print(out);
     out.println();
     brokers.forEach(broker -> printProblems(broker, out));
-    brokers.stream()
-        .flatMap(broker -> broker.ranges().stream())
-        .filter(range -> range.problem().isPresent())
-        .map(DamagedRange::partition)
-        .findFirst()
-        .or(() -> waitingAtDamage().stream().map(UnscrubbedReplica::partition).findFirst())
-        .map(partition -> options.withClusterOptions(DamagedRange.remedy(partition)))
-        .ifPresent(out::println);
+    List<TopicPartition> unrepaired =
+        Stream.concat(
+                brokers.stream()
+                    .flatMap(broker -> broker.ranges().stream())
+                    .filter(range -> range.problem().isPresent())
+                    .map(DamagedRange::partition),
+                waitingAtDamage().stream().map(UnscrubbedReplica::partition))
+            .toList();
+    if (!unrepaired.isEmpty()) {
+      out.println(options.withClusterOptions(DamagedRange.remedy(unrepaired)));
+    }
     if (!hasProblems()) {
       out.println(
           options.isComplete()

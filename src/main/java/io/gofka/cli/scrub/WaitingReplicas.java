@@ -38,8 +38,28 @@ record WaitingReplicas(ScrubRun run, List<LostRecords> offsets) {
   }
 
   void print(PrintWriter out) {
+    List<LostRecords> missing = offsets.stream().filter(LostRecords::areMissing).toList();
+    List<LostRecords> damaged = offsets.stream().filter(each -> !each.areMissing()).toList();
+    if (!missing.isEmpty()) {
+      printMissing(missing, out);
+    }
+    if (!damaged.isEmpty()) {
+      printDamaged(damaged, out);
+    }
+  }
+
+  private static void printMissing(List<LostRecords> missing, PrintWriter out) {
+    out.println("These replicas can't be opened, because their files lack synced records:");
+    missing.forEach(each -> out.println("  " + place(each)));
+    out.println(
+        "Each log keeps its other records. Giving these offsets up can't be undone. "
+            + GiveUp.consequences(missing)
+            + " A transaction whose marker is missing may get another outcome.");
+  }
+
+  private static void printDamaged(List<LostRecords> damaged, PrintWriter out) {
     out.println("These replicas can't be opened, and no copy fits their damage:");
-    offsets.forEach(each -> out.println("  " + place(each)));
+    damaged.forEach(each -> out.println("  " + place(each)));
     out.println(
         "Each log then ends before these offsets, and 'gofka set-aside' has its later records."
             + " The best remaining log leads, and new records get the offsets behind its end:"
@@ -84,8 +104,11 @@ record WaitingReplicas(ScrubRun run, List<LostRecords> offsets) {
         .filter(each -> !isAmong(each, report.waitingAtDamage()))
         .forEach(
             each ->
-                out.printf(
-                    "%s on broker %s no longer waits.%n", each.partition(), each.brokerId()));
+                out.println(
+                    each.areMissing()
+                        ? "Gave up " + String.join("; ", each.places()) + "."
+                        : "%s on broker %s no longer waits."
+                            .formatted(each.partition(), each.brokerId())));
   }
 
   JsonArray json() {

@@ -30,8 +30,16 @@ public record GiveUpRecords(TopicIdPartition partition, List<OffsetRange> confir
   /**
    * @param ranges ascending
    * @param unfitting those of the ranges that have copies, which may bring deleted keys back
+   * @param areMissing whether a waiting log lacks just these offsets, and keeps its other records
    * @param refusal why nothing is given up, in sentences
    */
   public record Lost(
-      List<OffsetRange> ranges, List<OffsetRange> unfitting, Optional<String> refusal) {}
+      List<OffsetRange> ranges,
+      List<OffsetRange> unfitting,
+      boolean areMissing,
+      Optional<String> refusal) {
+    public Lost(List<OffsetRange> ranges, List<OffsetRange> unfitting, Optional<String> refusal) {
+      this(ranges, unfitting, false, refusal);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.platform.disk.Disk;
@@ -11,7 +12,8 @@ import java.io.IOException;
  *
  * @param cut the end of the intact batches. A bad sector may lie up to a scan's chunk behind it.
  * @param lastEpoch leader epoch of the batch before the damage; -1 if unknown
- * @param syncedOffset up to where other files prove that the log was durable
+ * @param syncedOffset up to where other files prove that the log was durable; for {@link
+ *     Kind#MISSING}, the end of the missing offsets
  */
 public record DamagedPlace(
     TopicIdPartition partition, LogCut cut, int lastEpoch, long syncedOffset, Kind kind) {
@@ -22,7 +24,15 @@ public record DamagedPlace(
     MAY_BE_TORN,
     /** The disk has changed batches that were completely written. */
     CHANGED,
-    /** The same in a partition's only replica, where an open transaction may have ended. */
+    /**
+     * A partition's only replica lacks batches that were durable: a segment is short or missing, as
+     * in a copy that was made file by file while the log was written.
+     */
+    MISSING,
+    /**
+     * Changed batches of a partition's only replica, or missing batches before further batches,
+     * where an open transaction may have ended.
+     */
     IN_TRANSACTION,
     /** The disk doesn't give the bytes. It may still have them. */
     UNREADABLE
@@ -40,6 +50,16 @@ public record DamagedPlace(
   public void truncate(Disk disk) throws IOException {
     SegmentRecovery.noteCut(disk, folder());
     new LogTruncation(disk, folder(), partition).truncateAt(cut);
+  }
+
+  /** For {@link Kind#MISSING}. */
+  public OffsetRange missingOffsets() {
+    return new OffsetRange(cut.offset(), syncedOffset);
+  }
+
+  /** Lets the log go on behind the {@link #missingOffsets}. Blocks on the disk. */
+  public void leaveGap(Disk disk) throws IOException {
+    new LogTruncation(disk, folder(), partition).leaveGap(cut, syncedOffset, lastEpoch);
   }
 
   DamagedPlace as(Kind other) {

@@ -10,18 +10,28 @@ public final class DamagedPlaceException extends IOException {
   private final transient DamagedPlace place;
 
   DamagedPlaceException(DamagedPlace place) {
-    super(
-        "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, run `%s`"
-            .formatted(
-                place.path(),
-                place.cut().offset(),
-                switch (place.kind()) {
-                  case UNREADABLE -> ", where a sector is unreadable";
-                  case IN_TRANSACTION -> ", where a transaction may have ended";
-                  case MAY_BE_TORN, CHANGED -> "";
-                },
-                ShellCommand.of("gofka scrub %s --give-up", place.partition().topic())));
+    super(describe(place));
     this.place = place;
+  }
+
+  private static String describe(DamagedPlace place) {
+    return switch (place.kind()) {
+      case MISSING ->
+          "the files in %s lack the synced %s, as when they are copied while the node runs. Put the files back, or give these offsets up with `gofka scrub --give-up`"
+              .formatted(place.folder(), place.missingOffsets());
+      case UNREADABLE -> describeDamage(place, ", where a sector is unreadable");
+      case IN_TRANSACTION -> describeDamage(place, ", where a transaction may have ended");
+      case MAY_BE_TORN, CHANGED -> describeDamage(place, "");
+    };
+  }
+
+  private static String describeDamage(DamagedPlace place, String where) {
+    return "the disk has damaged %s from offset %s on%s. The log waits for a good copy. If no replica has a good copy, run `%s`"
+        .formatted(
+            place.path(),
+            place.cut().offset(),
+            where,
+            ShellCommand.of("gofka scrub %s --give-up", place.partition().topic()));
   }
 
   public DamagedPlace place() {

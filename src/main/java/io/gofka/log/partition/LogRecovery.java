@@ -259,7 +259,9 @@ public final class LogRecovery {
 
   private DamagedPlaceException stopAt(DamagedPlace place, SegmentRecovery.Result found)
       throws IOException {
-    if (!isOnlyReplica || place.kind() != DamagedPlace.Kind.CHANGED) {
+    // Behind missing offsets, a later marker could end a transaction whose own marker is missing.
+    boolean isContinued = place.kind() == DamagedPlace.Kind.MISSING && hasBatchesAfter(place);
+    if (!isOnlyReplica || !(place.kind() == DamagedPlace.Kind.CHANGED || isContinued)) {
       return new DamagedPlaceException(place);
     }
     long endOffset = place.cut().offset();
@@ -279,6 +281,16 @@ public final class LogRecovery {
         producers.state().openTransactions() > 0
             ? place.as(DamagedPlace.Kind.IN_TRANSACTION)
             : place);
+  }
+
+  private boolean hasBatchesAfter(DamagedPlace place) throws IOException {
+    for (long baseOffset : baseOffsets) {
+      if (baseOffset > place.cut().baseOffset()
+          && disk.size(LogFiles.segment(folder, baseOffset)) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** An emptied log got a snapshot, but not its new start: that snapshot proves no records. */

@@ -10,7 +10,9 @@ import io.gofka.log.segment.SegmentSummary;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.UnreadableException;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,6 +99,35 @@ final class LogTruncation {
       disk.delete(LogFiles.in(folder, LogFiles.TRUNCATION));
     } finally {
       file.release();
+    }
+  }
+
+  /**
+   * Replaces the rest of a segment by an empty batch up to {@code endOffset}, so that no offset is
+   * used twice. Later segments stay. After a crash, the same offsets are still missing, or the
+   * batch is complete.
+   */
+  void leaveGap(LogCut cut, long endOffset, int leaderEpoch) throws IOException {
+    // The files that go next may be the only proof of the missing offsets.
+    SyncedOffsetFile.raiseTo(disk, folder, partition, endOffset);
+    for (long index : indexOffsets) {
+      if (cut.baseOffset() <= index && index < endOffset) {
+        disk.delete(LogFiles.index(folder, index));
+      }
+    }
+    for (long snapshot : snapshotOffsets) {
+      if (cut.offset() < snapshot && snapshot <= endOffset) {
+        disk.delete(LogFiles.producers(folder, snapshot)); // It has the effect of lost markers.
+      }
+    }
+    ByteBuf gap = Filler.withoutProducer(cut.offset(), endOffset);
+    new RecordBatch(gap, 0).assign(cut.offset(), Math.max(0, leaderEpoch));
+    try (DiskFile file = disk.open(LogFiles.segment(folder, cut.baseOffset()))) {
+      file.truncate(cut.position());
+      file.sync();
+      disk.syncFolder(folder);
+      file.write(gap, 0, gap.readableBytes(), cut.position());
+      file.sync();
     }
   }
 

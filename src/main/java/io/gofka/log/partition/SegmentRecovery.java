@@ -42,7 +42,7 @@ import org.slf4j.Logger;
  * flipped bit usually has neither effect, see {@link TailScan}.
  *
  * <p>With a {@link LogPast}, the search ends at a {@link DamagedPlace} instead, unless a power
- * failure can explain the damage.
+ * failure can explain the damage. In a partition's only replica, missing data is such a place too.
  */
 final class SegmentRecovery {
   private static final Logger LOG = Loggers.of(SegmentRecovery.class);
@@ -58,6 +58,8 @@ final class SegmentRecovery {
   private Optional<LogPast> past = Optional.empty();
   private boolean isOnlyReplica;
   private Optional<DamagedPlace> damagedPlace = Optional.empty();
+  // An index has batches that the segments lack. Refused, unless missing offsets explain that.
+  private Optional<LogCorruptException> unexplained = Optional.empty();
   private final Map<Long, SegmentSummary> summaries = new HashMap<>();
   private final Map<Long, List<AbortedTransaction>> knownAborted = new HashMap<>();
   private final List<Long> damagedIndexes = new ArrayList<>();
@@ -154,13 +156,20 @@ final class SegmentRecovery {
             "the first segment begins at " + live.get(0) + ", the log at " + logStartOffset,
             logStartOffset);
       }
+      refuseUnexplained();
       setAside(live); // The crash has lost even the first segment's directory entry.
     } else {
       walk(live);
     }
+    if (live.isEmpty()) {
+      damagedPlace =
+          missingAfter(
+              new LogCut(logStartOffset, logStartOffset, 0, logStartOffset), Optional.empty());
+    }
     if (damagedPlace.isPresent()) {
       return result(List.of());
     }
+    refuseUnexplained();
     long end = segments.isEmpty() ? 0 : last().endOffset();
     if (end < syncedOffset) {
       throw corrupt("the log ends at " + end, end);
@@ -226,7 +235,9 @@ final class SegmentRecovery {
         boolean deleted =
             summary.map(SegmentSummary::coveredEndOffset).orElse(Long.MAX_VALUE) <= logStartOffset;
         if (!deleted) {
-          throw corrupt("the segment of the index at " + baseOffset + " is missing", baseOffset);
+          onIndexAhead(
+              corrupt("the segment of the index at " + baseOffset + " is missing", baseOffset));
+          summary.ifPresent(lost -> syncedOffset = Math.max(syncedOffset, lost.endOffset()));
         }
       } else if (summary.isPresent()) {
         summaries.put(baseOffset, summary.get());
@@ -236,12 +247,30 @@ final class SegmentRecovery {
     }
   }
 
+  private void onIndexAhead(LogCorruptException contradiction) throws LogCorruptException {
+    if (!stopsAtMissingOffsets()) {
+      throw contradiction;
+    }
+    unexplained = unexplained.or(() -> Optional.of(contradiction));
+  }
+
+  private void refuseUnexplained() throws LogCorruptException {
+    if (unexplained.isPresent()) {
+      throw unexplained.get();
+    }
+  }
+
+  /** A replica that has other replicas is copied again instead. */
+  private boolean stopsAtMissingOffsets() {
+    return isOnlyReplica && past.isPresent();
+  }
+
   /**
    * Determines up to where the log was durable. Below the log start nothing is required: records
    * there were deleted on request.
    */
   private void collectEvidence(List<Long> indexOffsets, long syncedBefore) {
-    long synced = Math.max(syncedBefore, cleaned.cleanOffset());
+    long synced = Math.max(syncedOffset, Math.max(syncedBefore, cleaned.cleanOffset()));
     for (long baseOffset : indexOffsets) {
       synced = Math.max(synced, baseOffset);
     }
@@ -274,7 +303,14 @@ final class SegmentRecovery {
         }
         continue;
       }
-      damagedPlace = damageKind(found).map(kind -> placeAfter(found.segment, kind));
+      Optional<Kind> kind = damageKind(found);
+      if (kind.isEmpty()) {
+        damagedPlace = missingAfter(endOf(found.segment), next);
+      }
+      if (damagedPlace.isEmpty()) {
+        refuseUnexplained();
+        damagedPlace = kind.map(it -> placeAfter(found.segment, it));
+      }
       if (damagedPlace.isPresent()) {
         return;
       }
@@ -306,14 +342,17 @@ final class SegmentRecovery {
     long fileSize = disk.size(LogFiles.segment(folder, baseOffset));
     SegmentSummary summary = summaries.getOrDefault(baseOffset, SegmentSummary.empty(baseOffset));
     if (summary.sizeBytes() > fileSize) {
-      throw corrupt(
-          "the segment at "
-              + baseOffset
-              + " has "
-              + fileSize
-              + " bytes, but its index covers "
-              + summary.sizeBytes(),
-          baseOffset);
+      onIndexAhead(
+          corrupt(
+              "the segment at "
+                  + baseOffset
+                  + " has "
+                  + fileSize
+                  + " bytes, but its index covers "
+                  + summary.sizeBytes(),
+              baseOffset));
+      summaries.remove(baseOffset);
+      summary = SegmentSummary.empty(baseOffset);
     }
     if (next.isPresent() && summary.coveredEndOffset() > next.get()) {
       throw corrupt(
@@ -522,9 +561,23 @@ final class SegmentRecovery {
   }
 
   private DamagedPlace placeAfter(Segment valid, Kind kind) {
-    long offset = valid.endOffset();
-    var cut = new LogCut(offset, valid.baseOffset(), valid.sizeBytes(), offset);
-    return new DamagedPlace(partition, cut, lastEpoch(), syncedOffset, kind);
+    return new DamagedPlace(partition, endOf(valid), lastEpoch(), syncedOffset, kind);
+  }
+
+  private static LogCut endOf(Segment valid) {
+    return new LogCut(valid.endOffset(), valid.baseOffset(), valid.sizeBytes(), valid.endOffset());
+  }
+
+  /** The durable offsets between the valid batches and the next segment, or the log's end. */
+  private Optional<DamagedPlace> missingAfter(LogCut valid, Optional<Long> next) {
+    long endOffset = next.orElse(syncedOffset);
+    boolean isMissing =
+        stopsAtMissingOffsets()
+            && valid.offset() < Math.min(syncedOffset, endOffset)
+            && endOffset - valid.baseOffset() <= Integer.MAX_VALUE;
+    return isMissing
+        ? Optional.of(new DamagedPlace(partition, valid, lastEpoch(), endOffset, Kind.MISSING))
+        : Optional.empty();
   }
 
   private void cut(Found found, Optional<Long> next) throws IOException {

@@ -98,6 +98,13 @@ final class SyncedOffsetFile {
     }
   }
 
+  /** Raises the stored offset durably, to an offset that other files prove. */
+  static void raiseTo(Disk disk, String folder, TopicIdPartition partition, long offset)
+      throws IOException {
+    long highest = Math.max(offset, read(disk, folder, partition));
+    disk.replace(LogFiles.in(folder, LogFiles.SYNCED_OFFSET), encode(partition, highest));
+  }
+
   /** Returns the open file. */
   private static DiskFile write(Disk disk, String folder, TopicIdPartition partition, long offset)
       throws IOException {

@@ -4,6 +4,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.partition.DamagedPlace;
 import io.gofka.log.partition.DamagedPlaceException;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogPast;
@@ -42,7 +43,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -113,15 +113,15 @@ final class ShardOpening {
   /**
    * @param identified whether the partition's topic id was just read in its folder
    * @param isImageCurrent whether the partition's replicas and settings are known for certain
-   * @param givenUpFrom see {@link WaitingLogs#takeConfirmed}
+   * @param givenUp see {@link WaitingLogs#takeConfirmed}
    */
   private record ToOpen(
       ShardPartition partition,
       boolean identified,
       boolean isImageCurrent,
-      OptionalLong givenUpFrom) {
+      Optional<DamagedPlace> givenUp) {
     ToOpen(ShardPartition partition, boolean identified, boolean isImageCurrent) {
-      this(partition, identified, isImageCurrent, OptionalLong.empty());
+      this(partition, identified, isImageCurrent, Optional.empty());
     }
   }
 
@@ -265,10 +265,9 @@ final class ShardOpening {
                 damage.place(),
                 resources.uniqueIds(),
                 loop.timestampMs());
-        boolean isGivenUp =
-            damage.place().cut().offset() >= next.givenUpFrom().orElse(Long.MAX_VALUE);
         if (resorts == MAX_LAST_RESORTS
-            || !resort.apply(partition.hasSingleReplica() && next.isImageCurrent(), isGivenUp)) {
+            || !resort.apply(
+                partition.hasSingleReplica() && next.isImageCurrent(), next.givenUp())) {
           throw damage;
         }
         folders.onKept();

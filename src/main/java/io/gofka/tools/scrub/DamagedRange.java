@@ -3,6 +3,7 @@ package io.gofka.tools.scrub;
 import io.gofka.common.OffsetRange;
 import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,14 +24,14 @@ public record DamagedRange(
     return partition + " on broker " + brokerId + ", " + new OffsetRange(startOffset, endOffset);
   }
 
-  /** For a range whose repair has failed. */
-  public String remedy() {
-    return remedy(partition);
-  }
-
-  /** For all damage without a repair. */
-  public static String remedy(TopicPartition partition) {
+  /** One command for the damage without a repair in all these partitions. */
+  public static String remedy(List<TopicPartition> partitions) {
+    List<String> topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
+    ShellCommand command =
+        topics.size() == 1
+            ? ShellCommand.of("gofka scrub %s --give-up", topics.get(0))
+            : ShellCommand.of("gofka scrub --give-up");
     return "If a replica is down, start its broker; the repair is then automatic. If no replica has a good copy, %s names the lost offsets, and lets consumers go on without them."
-        .formatted(ShellCommand.of("gofka scrub %s --give-up", partition.topic()).inQuotes());
+        .formatted(command.inQuotes());
   }
 }

@@ -66,6 +66,11 @@ public record LostRecords(int brokerId, TopicPartition partition, List<LostRange
         .map(answer -> new LostRecords(brokerId, partition, answer.lost()));
   }
 
+  /** Whether a waiting replica lacks just these offsets, and keeps its other records. */
+  public boolean areMissing() {
+    return ranges.stream().allMatch(LostRange::isMissing);
+  }
+
   /** Such as {@code orders-0, offsets 10 to 19}, for each range without a copy. */
   public List<String> places() {
     return placesOf(ranges.stream().filter(range -> !range.hasUnfittingCopy()));

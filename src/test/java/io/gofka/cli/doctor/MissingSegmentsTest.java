@@ -2,6 +2,7 @@ package io.gofka.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.partition.MissingStart;
@@ -140,7 +141,9 @@ class MissingSegmentsTest {
 
     node.start();
 
-    assertDoctorFails();
+    Doctor doctor = Doctor.run(List.of("-b", node.address()));
+    assertEquals(3, doctor.exitCode());
+    assertTrue(doctor.text("damage").contains("orders-0 on broker 1, from offset 2 on"));
     assertEquals(before, files());
   }
 }

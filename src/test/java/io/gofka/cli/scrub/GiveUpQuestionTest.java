@@ -20,7 +20,7 @@ class GiveUpQuestionTest {
   private static List<String> linesFor(LostRange... ranges) {
     var text = new StringWriter();
     var lost = new LostRecords(1, new TopicPartition("orders", 0), List.of(ranges));
-    GiveUp.print("orders", List.of(lost), new PrintWriter(text));
+    GiveUp.print(List.of(lost), new PrintWriter(text));
     return text.toString().lines().toList();
   }
 

@@ -44,9 +44,10 @@ class ScrubCommandTest {
   }
 
   @Test
-  void givingUpNeedsATopicAndTheRightToDelete() throws Exception {
+  void givingUpNeedsTheRightToDelete() throws Exception {
     assertSays("topics create orders", 0, "created");
-    assertSays("scrub --give-up", 2, "--give-up needs a topic");
+    assertSays("scrub --give-up --status", 2, "can't be used with --status");
+    assertSays("scrub --give-up", 0, "Nothing was given up.");
     assertSays("scrub orders --dry-run", 2, "need --give-up");
     assertSays("scrub orders --give-up", 0, "Nothing was given up.");
     var request = new GiveUpRecordsRequest().topic("orders");

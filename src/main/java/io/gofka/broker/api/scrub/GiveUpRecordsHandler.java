@@ -82,7 +82,8 @@ public final class GiveUpRecordsHandler implements ApiHandler<GiveUpRecordsReque
                         new LostRange()
                             .startOffset(it.startOffset())
                             .endOffset(it.endOffset())
-                            .hasUnfittingCopy(lost.unfitting().contains(it)))
+                            .hasUnfittingCopy(lost.unfitting().contains(it))
+                            .isMissing(lost.areMissing()))
                 .toList());
   }
 }

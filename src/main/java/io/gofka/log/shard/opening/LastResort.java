@@ -27,7 +27,8 @@ import org.slf4j.Logger;
  *
  * <p>A partition's only replica gets a {@link Placeholder}, and so a damaged range. If a power
  * failure can explain the damage, or its end is unknown, the log ends there, and the rest is set
- * aside. Everything else waits for an operator, see {@link WaitingLogs}.
+ * aside. Everything else waits for an operator, see {@link WaitingLogs}. Missing offsets then
+ * become a gap.
  */
 public final class LastResort {
   private static final Logger LOG = Loggers.of(LastResort.class);
@@ -46,10 +47,19 @@ public final class LastResort {
 
   /**
    * @param isOnlyReplica false in doubt
-   * @param isGivenUp whether an operator has given the {@link #offsetsFrom offsets} up
+   * @param confirmed the place whose {@link #offsetsFrom offsets} an operator has given up
    * @return whether the files have changed, so that another opening is worth while
    */
-  public boolean apply(boolean isOnlyReplica, boolean isGivenUp) throws IOException {
+  public boolean apply(boolean isOnlyReplica, Optional<DamagedPlace> confirmed) throws IOException {
+    if (place.kind() == Kind.MISSING) {
+      return isOnlyReplica && confirmed.equals(Optional.of(place)) && leaveGap();
+    }
+    // Other offsets than missing offsets are named up to the log's end.
+    boolean isGivenUp =
+        confirmed
+            .filter(named -> named.kind() != Kind.MISSING)
+            .filter(named -> named.cut().offset() <= place.cut().offset())
+            .isPresent();
     if (place.kind() == Kind.MAY_BE_TORN) {
       return setRestAside();
     }
@@ -113,6 +123,15 @@ public final class LastResort {
     }
   }
 
+  private boolean leaveGap() throws IOException {
+    place.leaveGap(disk);
+    LOG.warn(
+        "{}: gave up the missing {}. Consumers skip the gap",
+        place.partition(),
+        place.missingOffsets());
+    return true;
+  }
+
   private boolean setRestAside() throws IOException {
     long offset = place.cut().offset();
     long endOffset = offsetsFrom(place, disk).endOffset();
@@ -143,8 +162,11 @@ public final class LastResort {
     return true;
   }
 
-  /** From the damage to the last intact batch, as far as that can be found. */
+  /** The missing offsets, or from the damage to the last intact batch that can be found. */
   static OffsetRange offsetsFrom(DamagedPlace place, Disk disk) throws IOException {
+    if (place.kind() == Kind.MISSING) {
+      return place.missingOffsets();
+    }
     long offset = place.cut().offset();
     long end = Math.max(offset + 1, place.syncedOffset());
     List<String> paths = segments(place, disk);

@@ -1,6 +1,5 @@
 package io.gofka.log.shard.opening;
 
-import io.gofka.common.OffsetRange;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.DamagedPlace;
@@ -73,12 +72,12 @@ public final class WaitingLogs {
     return waitOf(partition).filter(wait -> wait.isConfirmed || wait.isBeingGivenUp).isPresent();
   }
 
-  /** For a log that waits: names the offsets from the damage to the log's end. */
+  /** For a log that waits: names the missing offsets, or those from the damage to the log's end. */
   public void giveUp(ShardPartition partition, GiveUpRecords request, Consumer<Lost> reply) {
     Wait wait = waitOf(partition).orElseThrow();
     Optional<String> refusal = refusal(partition, wait);
     if (refusal.isPresent() || copiesFromLeader(partition)) {
-      reply.accept(answer(List.of(), refusal));
+      reply.accept(withoutOffsets(refusal));
       return;
     }
     Disk disk = partition.directory().disk();
@@ -89,18 +88,19 @@ public final class WaitingLogs {
           boolean isSame = waits.get(partition) == wait && request.confirms(offsets);
           wait.isConfirmed |= isWanted && isSame;
           reply.accept(
-              answer(
+              new Lost(
                   offsets,
+                  List.of(),
+                  wait.place.kind() == DamagedPlace.Kind.MISSING,
                   Optional.of("The damage has changed meanwhile. Run the command again.")
                       .filter(changed -> isWanted && !isSame)));
         },
         failure ->
-            reply.accept(
-                answer(List.of(), Optional.of("The log can't be read: " + failure + "."))));
+            reply.accept(withoutOffsets(Optional.of("The log can't be read: " + failure + "."))));
   }
 
-  private static Lost answer(List<OffsetRange> offsets, Optional<String> refusal) {
-    return new Lost(offsets, List.of(), refusal);
+  private static Lost withoutOffsets(Optional<String> refusal) {
+    return new Lost(List.of(), List.of(), refusal);
   }
 
   /** Such a replica needs no confirmation. */
@@ -123,15 +123,15 @@ public final class WaitingLogs {
                     .formatted(Collections.min(silent)));
   }
 
-  /** The offset from which the opening that begins now may give records up. */
-  public OptionalLong takeConfirmed(ShardPartition partition) {
+  /** The place at which the opening that begins now may give records up. */
+  public Optional<DamagedPlace> takeConfirmed(ShardPartition partition) {
     Optional<Wait> confirmed = waitOf(partition).filter(wait -> wait.isConfirmed);
     if (confirmed.isEmpty()) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     Wait wait = confirmed.get();
     wait.isConfirmed = false;
     wait.isBeingGivenUp = !copiesFromLeader(partition);
-    return wait.isBeingGivenUp ? damagedOffset(partition) : OptionalLong.empty();
+    return wait.isBeingGivenUp ? Optional.of(wait.place) : Optional.empty();
   }
 }

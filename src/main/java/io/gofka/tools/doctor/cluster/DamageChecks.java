@@ -28,7 +28,7 @@ final class DamageChecks {
           Cause.RECORDS_DAMAGED,
           "Damaged on disk, and not repaired: %s. %s"
               .formatted(places(failed), first.problem().orElseThrow()),
-          first.remedy());
+          DamagedRange.remedy(failed.stream().map(DamagedRange::partition).toList()));
     } else if (!ranges.isEmpty()) {
       verdict.warn(
           Cause.RECORDS_IN_REPAIR,
@@ -68,7 +68,7 @@ final class DamageChecks {
       verdict.fail(
           Cause.RECORDS_DAMAGED,
           "Damaged on disk, and offline until a good copy is found: %s.".formatted(named(places)),
-          DamagedRange.remedy(waiting.get(0).partition()));
+          DamagedRange.remedy(waiting.stream().map(UnscrubbedReplica::partition).toList()));
     }
   }
 

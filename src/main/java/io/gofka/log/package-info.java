@@ -57,6 +57,8 @@
  *   <tr><td>{@code scrub-state}</td>
  *       <td>the damaged ranges, and how far the scrub is, see {@code LogDamage}</td></tr>
  *   <tr><td>{@code partition.metadata}</td><td>the topic's id as in Kafka, with a stamp</td></tr>
+ *   <tr><td>{@code <topic id>.<partition>.owner}</td>
+ *       <td>empty; names the topic if a power failure has taken the content of {@code partition.metadata}</td></tr>
  *   <tr><td>{@code *.deleted}</td>
  *       <td>deleted segments; removed after {@code file.delete.delay.ms}, or at the next start</td></tr>
  *   <tr><td>{@code cleaner-offset}</td>

@@ -33,6 +33,7 @@ public final class FolderSurvey {
           LogFiles.INDEX,
           LogFiles.PRODUCERS,
           LogFiles.PARTITION_METADATA,
+          LogFiles.OWNER,
           LogFiles.LEADER_EPOCHS,
           LogFiles.LOG_START,
           LogFiles.SYNCED_OFFSET,

@@ -44,6 +44,9 @@ public final class LogFiles {
   public static final String MOVES = "directory-moves";
   public static final String PARTITION_METADATA = "partition.metadata";
 
+  /** An empty file, with the folder's topic id and partition in its name. */
+  public static final String OWNER = ".owner";
+
   /** The id of a log directory, next to the partitions' folders. */
   public static final String DIRECTORY_ID = ".directory-id";
 

@@ -6,7 +6,6 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.compact.LastRecord;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
-import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.producer.ProducerState.Duplicate;
@@ -431,9 +430,7 @@ public final class PartitionLog {
       throw new IOException(folder + " has files of another topic; a restart sets them aside");
     }
     ownsFolder = true;
-    disk.createFolder(folder);
-    disk.write(
-        LogFiles.in(folder, LogFiles.PARTITION_METADATA), PartitionMetadata.encode(partition));
+    PartitionMetadata.createFolderUnsynced(disk, folder, partition);
   }
 
   // ---- deletion

@@ -36,9 +36,9 @@ public final class PartitionMetadata {
   /**
    * Whether the folder has files that are not known to belong to {@code partition}.
    *
-   * <p>A power failure before the first sync can leave records without the topic id. They may be a
-   * deleted topic's, and were never reported as durable. If the id is damaged after a sync, the
-   * stamp of another file identifies the topic; without any stamp, the synced records are kept.
+   * <p>A power failure before the first sync can leave records without the topic id, and a disk can
+   * damage the id. The {@link LogFiles#OWNER} file or the stamp of another file then identifies the
+   * topic. Without both, only synced records are kept: unsynced records may be a deleted topic's.
    */
   public static boolean mayBeOfAnotherTopic(Disk disk, String folder, TopicIdPartition partition)
       throws IOException {
@@ -48,6 +48,11 @@ public final class PartitionMetadata {
     Optional<UUID> owner = LogDirectory.topicIdOf(disk, folder, folder);
     if (owner.isPresent()) {
       return !owner.get().equals(partition.topicId());
+    }
+    List<String> names = disk.list(folder);
+    List<String> owners = names.stream().filter(name -> name.endsWith(LogFiles.OWNER)).toList();
+    if (!owners.isEmpty()) {
+      return !owners.equals(List.of(ownerFile(partition)));
     }
     boolean hasOtherStamp = false;
     for (String name : STAMPED) {
@@ -59,7 +64,6 @@ public final class PartitionMetadata {
       }
       hasOtherStamp |= Stamp.endsText(file);
     }
-    List<String> names = disk.list(folder);
     return names.contains(LogFiles.SYNCED_OFFSET)
         ? hasOtherStamp
         : !names.stream().allMatch(LogFiles.PARTITION_METADATA::equals);
@@ -86,6 +90,21 @@ public final class PartitionMetadata {
       disk.replace(LogFiles.in(folder, LogFiles.PARTITION_METADATA), encode(partition));
       disk.syncFolder(Disk.ROOT);
     }
+  }
+
+  /**
+   * Creates a partition's folder, and waits for no sync. A file system's journal keeps the order of
+   * new names, but not of new contents. So the topic id is in a name too, before any segment is.
+   */
+  static void createFolderUnsynced(Disk disk, String folder, TopicIdPartition partition)
+      throws IOException {
+    disk.createFolder(folder);
+    disk.write(LogFiles.in(folder, ownerFile(partition)), new byte[0]);
+    disk.write(LogFiles.in(folder, LogFiles.PARTITION_METADATA), encode(partition));
+  }
+
+  private static String ownerFile(TopicIdPartition partition) {
+    return partition.topicId() + "." + partition.partition() + LogFiles.OWNER;
   }
 
   private static String name(String topicPartition) {

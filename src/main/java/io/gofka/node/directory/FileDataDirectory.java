@@ -1,6 +1,8 @@
 package io.gofka.node.directory;
 
 import io.gofka.log.message.LogDirs;
+import io.gofka.metadata.raft.storage.IdentityFile;
+import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.node.StartException;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.Disks;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The data directory of a node, locked for one process. */
 public final class FileDataDirectory implements AutoCloseable {
@@ -140,13 +143,19 @@ public final class FileDataDirectory implements AutoCloseable {
    */
   public void claimFor(String nodeId) {
     try {
-      String owner =
-          disk.read(NODE_ID_FILE, MAX_NODE_ID_BYTES)
-              .map(content -> new String(content, StandardCharsets.UTF_8).strip())
-              .orElse("");
+      byte[] line = (nodeId + "\n").getBytes(StandardCharsets.UTF_8);
+      Optional<byte[]> stored = disk.read(NODE_ID_FILE, MAX_NODE_ID_BYTES);
+      String owner = new String(stored.orElse(new byte[0]), StandardCharsets.UTF_8).strip();
+      if (stored.isPresent() && !owner.equals(nodeId) && mayBeTorn(stored.get(), line)) {
+        owner = firstVoterName().filter(name -> !name.equals(nodeId)).orElse("");
+      }
       // First start, or one that was interrupted here, or that never came to join a cluster.
       if (owner.isEmpty() || (isSpeltOtherwise(owner, nodeId) && isUnused())) {
-        disk.write(NODE_ID_FILE, (nodeId + "\n").getBytes(StandardCharsets.UTF_8));
+        disk.replace(NODE_ID_FILE, line);
+      } else if (owner.chars().anyMatch(Character::isISOControl)) {
+        throw new StartException(
+            "The file %s is damaged, and doesn't name node %s. If the directory belongs to that node, delete the file."
+                .formatted(path.resolve(NODE_ID_FILE), nodeId));
       } else if (!owner.equals(nodeId)) {
         throw new StartException(
             "The data directory %s belongs to node %s, but server.node_id is %s."
@@ -154,6 +163,28 @@ public final class FileDataDirectory implements AutoCloseable {
       }
     } catch (IOException failure) {
       throw new StartException("The data directory " + path + " " + reason(path, failure) + ".");
+    }
+  }
+
+  /**
+   * Whether a power failure may have left this of the line: its beginning, with zeros in any place.
+   * Releases up to 0.4.0 don't sync the file.
+   */
+  private static boolean mayBeTorn(byte[] stored, byte[] line) {
+    for (int i = 0; i < stored.length; i++) {
+      if (stored[i] != 0 && (i >= line.length || stored[i] != line[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The name under which this directory has formed a quorum. */
+  private Optional<String> firstVoterName() {
+    try {
+      return IdentityFile.read(folder(METADATA)).flatMap(ReplicaIdentity::formedAs);
+    } catch (IOException damaged) {
+      return Optional.empty(); // The opening of the metadata names the remedy.
     }
   }
 

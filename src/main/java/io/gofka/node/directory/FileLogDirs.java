@@ -177,7 +177,7 @@ public final class FileLogDirs implements AutoCloseable {
 
     private static String begin(Disk disk) throws IOException {
       String id = UUID.randomUUID().toString();
-      disk.createFolder("");
+      disk.create();
       disk.replace(ID_FILE, id.getBytes(StandardCharsets.UTF_8));
       return id;
     }

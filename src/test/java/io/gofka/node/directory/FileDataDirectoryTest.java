@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.HostPort;
+import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.node.StartException;
 import io.gofka.support.InCi;
 import io.gofka.support.Need;
@@ -18,8 +20,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileDataDirectoryTest {
+  private static final HostPort ADDRESS = HostPort.parse("127.0.0.1:1");
+
   @TempDir private Path folder;
 
   @Test
@@ -72,6 +78,38 @@ class FileDataDirectoryTest {
           assertThrows(StartException.class, () -> directory.claimFor("other")).getMessage());
       directory.claimFor("one");
     }
+  }
+
+  private String claim(String stored, String nodeId) throws IOException {
+    Files.writeString(folder.resolve("node-id"), stored.replace('0', '\0'));
+    try (FileDataDirectory directory = FileDataDirectory.open(folder)) {
+      directory.claimFor(nodeId);
+      return Files.readString(folder.resolve("node-id"));
+    } catch (StartException refused) {
+      return refused.getMessage();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0000", "on", "on00", "00e\n", "one0"})
+  void nameThatAPowerFailureHasTornIsWrittenAgain(String stored) throws IOException {
+    FileMetadataDirectory.open(folder.resolve("metadata"), "one", ADDRESS, true);
+    assertEquals("one\n", claim(stored, "one"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0000", "o", "o000"})
+  void metadataTellsWhoseTornNameItWas(String stored) throws IOException {
+    FileMetadataDirectory.open(folder.resolve("metadata"), "one", ADDRESS, true);
+    assertEquals(
+        "The data directory " + folder + " belongs to node one, but server.node_id is other.",
+        claim(stored, "other"));
+  }
+
+  @Test
+  void tornOrShorterNameOfAnotherNodeIsRefused() throws IOException {
+    assertTrue(claim("tw00", "one").contains("node-id is damaged, and doesn't name node one."));
+    assertTrue(claim("on\n", "one").contains("belongs to node on, but"));
   }
 
   @Test

@@ -65,6 +65,13 @@ public record ReplicaIdentity(
         directoryId, clusterId, Standing.FORMED, Optional.of(voters), directories, recovery);
   }
 
+  /** The node id with which this directory has formed the quorum; empty if it hasn't. */
+  public Optional<String> formedAs() {
+    return formedWith.keySet().stream()
+        .filter(nodeId -> formedWith.get(nodeId).equals(directoryId))
+        .findFirst();
+  }
+
   /** The identity after joining a cluster. */
   public ReplicaIdentity joined() {
     return new ReplicaIdentity(

@@ -115,9 +115,10 @@ class PartitionFoldersTest extends TwoDirectories {
 
   // ---- that a power failure has left without its topic id
 
-  /** The number of records after a restart without the files. */
+  /** The number of records after a restart without the files, and without the owner's name. */
   private long recordsWithout(int leader, String... files) throws IOException {
     appendMany(0, 3);
+    memoryA.files(LogFiles.OWNER).forEach(memoryA::delete);
     for (String file : files) {
       memoryA.delete(FOLDER + file);
     }
@@ -172,6 +173,20 @@ class PartitionFoldersTest extends TwoDirectories {
     fixture.append(again, "new");
     host.runAll();
     assertServed(again);
+  }
+
+  @Test
+  void unsyncedRecordsOfADeletedTopicAreKnownByTheNameOfTheirOwner() throws IOException {
+    TopicIdPartition again = createAgainOverOldFiles("");
+    for (String file : memoryA.files("")) {
+      if (file.startsWith(FOLDER) && !file.endsWith(LogFiles.SEGMENT)) {
+        memoryA.put(file, new byte[0]);
+      }
+    }
+    assertEquals(
+        1, memoryA.files(LogFiles.OWNER).stream().filter(it -> it.startsWith(FOLDER)).count());
+    restart();
+    assertEquals(0, fixture.log(again).logEndOffset());
   }
 
   @Test

@@ -4,11 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.CleanLog;
+import io.gofka.log.partition.Cleanings;
+import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,5 +116,70 @@ class FalseEpochTest extends KilledShards {
     shards.cluster.advance(30_000);
     assertEquals(RECORDS + 4, shards.log(3).logEndOffset());
     shards.cluster.assertEqualLogs(shards.id);
+  }
+
+  /** The leader's epochs prove nothing where compaction has removed records. */
+  @Test
+  void followerWithAFalseEpochCatchesUpWithALeaderThatHasCompactedPastIt() throws IOException {
+    start(3);
+    shards.cluster.configure(
+        "t",
+        Map.of(
+            "cleanup.policy", "compact",
+            "min.cleanable.dirty.ratio", "0",
+            "internal.segment.bytes", "100000"));
+    put("a", "b");
+    shards.isolate(3);
+    put("c", "c");
+    shards.cluster.lead("t", 1, 3, 1, 2);
+    shards.cluster.advance(100);
+    put("d");
+    shards.log(1).rollEarly(ManualShardHost.NOW);
+    put("e");
+    shards
+        .broker(1)
+        .shard()
+        .cleanings()
+        .clean(new CleanLog(shards.id, Cleanings.UNLIMITED), ended -> {});
+    while (shards.broker(1).host().runCleaning()) {
+      shards.cluster.settle();
+    }
+    assertEquals(5, shards.log(1).compaction().firstDirtyOffset());
+    shards.flipBit(3, 1, RecordBatch.MAGIC_AT - 1, 1);
+    shards.broker(3).kill();
+    assertEquals(3, shards.log(3).lastBatchEpoch());
+
+    shards.connect();
+    shards.cluster.advance(30_000);
+
+    assertEquals(Set.of(1, 2, 3), Set.copyOf(shards.cluster.state(shards.id).isr()));
+    assertArrayEquals(shards.broker(1).bytes(shards.id), shards.broker(3).bytes(shards.id));
+  }
+
+  private void put(String... keys) {
+    for (String key : keys) {
+      shards.append(RottingShards.batch(key, Optional.of("v")).build(), Origin.CLIENT);
+    }
+  }
+
+  /**
+   * After a power failure, no stored high watermark may tell the election that the epoch is false.
+   */
+  @Test
+  void recordsThatAFalseEpochHasBeatenAreKept() throws IOException {
+    start(3);
+    append(RECORDS);
+    shards.isolate(1);
+    shards.cluster.lead("t", 2, 3, 2, 3);
+    shards.cluster.advance(100);
+    shards.append(2);
+    flipLastEpoch(1, 1);
+    killAll();
+    PartitionImage before = shards.cluster.state(shards.id);
+    shards.cluster.change("t", DivergingShards.next(before, before.replicas(), List.of(1), 4));
+    shards.connect();
+    shards.cluster.advance(30_000);
+    shards.cluster.assertEqualLogs(shards.id);
+    assertEquals(List.of("KEPT UNCLEAN_ELECTION 60-62"), DivergingShards.setAside(disk(2)));
   }
 }

@@ -73,7 +73,7 @@ class MissingOffsetsTest extends KilledShards {
     return batches;
   }
 
-  private void assertServesAllBut(long startOffset, long endOffset) {
+  private void assertServesAllBut(long startOffset, long endOffset) throws IOException {
     var rest = batchesIn(Unpooled.wrappedBuffer(written));
     long end = rest.lastKey() + 1;
     rest.subMap(startOffset, endOffset).clear();

@@ -26,6 +26,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ReplicatedShards;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
@@ -184,6 +185,23 @@ final class RottingShards {
 
   void makeUnreadable(int broker, long offset) {
     broker(broker).disk().makeUnreadable(segment(broker, offset).path(), at(broker, offset));
+  }
+
+  /** Returns what makes the sector readable again, unless the segment was written anew. */
+  Runnable loseForAWhile(int broker, long offset, boolean isUnreadable) {
+    String path = segment(broker, offset).path();
+    int position = at(broker, offset) + IN_RECORDS;
+    MemoryDisk disk = broker(broker).disk();
+    if (isUnreadable) {
+      disk.makeUnreadable(path, position);
+    } else {
+      disk.flip(path, position, 0);
+    }
+    return () -> {
+      if (disk.hasRot(path, position)) {
+        disk.removeRot(path, position);
+      }
+    };
   }
 
   private Segment segment(int broker, long offset) {

@@ -260,6 +260,40 @@ public final class SegmentRewrite {
     return take(copy, mayDiffer && !mayLackUnlistedAbort(copy));
   }
 
+  /**
+   * Adds what replaces given-up offsets, and keeps their damaged bytes.
+   *
+   * @throws IOException with the reason, when a transaction could get another outcome
+   */
+  public void fillGap(Copy gap) throws IOException {
+    keepDamagedBytes();
+    if (fill(gap, true) == Filled.REFUSED) {
+      throw new IOException(whyRefused(gap));
+    }
+  }
+
+  private String whyRefused(Copy gap) {
+    Optional<List<RecordBatch>> batches = batchesOf(gap, spans.element());
+    if (batches.isEmpty()) {
+      return "the damaged offsets have changed. Run the command again";
+    }
+    String unlisted =
+        "its index of aborted transactions is damaged, and %s. Make another replica the leader and"
+            + " run the command again, or restore a backup";
+    if (!knowsAborted()) {
+      return unlisted.formatted(
+          continuesBucket
+              ? "a transaction may have begun in the bucket"
+              : "so is an earlier segment, from which the index could be rebuilt");
+    }
+    if (mayLackUnlistedAbort(gap)) {
+      return unlisted.formatted(
+          "a transaction is open at offset " + offset + ", whose abort marker may be lost");
+    }
+    return "no marker was restored for the abort at offset %s. Run the command again"
+        .formatted(withoutAbortMarker(gap, batches.get()).get(0).lastOffset());
+  }
+
   /** Without the old list, any open transaction may have had its abort marker in the damage. */
   private boolean mayLackUnlistedAbort(Copy copy) {
     return producers.filter(state -> state.openTransactions() > 0).isPresent()
@@ -342,7 +376,7 @@ public final class SegmentRewrite {
    * Saves the damaged bytes at which the rewrite stands, as {@link LogFiles#LOST}: a person may
    * still get records out of them. Unreadable sectors become zeros.
    */
-  public void keepDamagedBytes() throws IOException {
+  private void keepDamagedBytes() throws IOException {
     Span span = spans.element();
     String name = LogFiles.name(span.offsets().startOffset(), LogFiles.LOST);
     try (DiskFile kept = target.disk().open(LogFiles.in(target.folder(), name))) {

@@ -273,11 +273,7 @@ final class SegmentRepair {
     guide = Optional.empty();
     calls.onWorker(
         () -> {
-          rewrite.keepDamagedBytes();
-          if (rewrite.fill(gap, true) == Filled.REFUSED) {
-            throw new IOException(
-                "its index of aborted transactions is damaged, or doesn't match the restored markers");
-          }
+          rewrite.fillGap(gap);
           return new OffsetRange(gap.startOffset(), gap.endOffset());
         },
         offsets -> {

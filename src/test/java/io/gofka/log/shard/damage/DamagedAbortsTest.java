@@ -119,6 +119,22 @@ class DamagedAbortsTest {
   }
 
   @Test
+  void refusalNamesTheOpenTransactionThatTheDamagedIndexMayHaveAborted() throws IOException {
+    shards.putInTransaction(7, "key");
+    long marker = shards.end(7, ABORT);
+    shards.putInTransaction(8, "open");
+    shards.append(2);
+    damageWithIndex(marker);
+    shards.makeUnreadable(1, 4);
+    shards.flip(2, 4, IN_RECORDS);
+
+    giveUp();
+
+    String problems = shards.report(1).damage().toString();
+    assertTrue(problems.contains("is damaged, and a transaction is open at offset 4"), problems);
+  }
+
+  @Test
   void lostAbortMarkerDoesNotBecomeACommit() throws IOException {
     shards.putInTransaction(7, "aborted");
     long marker = shards.end(7, ABORT);

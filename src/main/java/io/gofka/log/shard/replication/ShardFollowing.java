@@ -482,6 +482,15 @@ public final class ShardFollowing {
   private void begin(ShardPartition partition, FollowedPartition followed, Pushed pushed) {
     PartitionLog log = partition.log();
     RecordBatch first = new RecordBatch(pushed.records(), pushed.records().readerIndex());
+    // A compacted leader can't tell a false epoch when a session begins. A replica that is still in
+    // sync refuses the records, and so leaves the ISR first.
+    if (first.partitionLeaderEpoch() < log.lastBatchEpoch()
+        && !partition.image().isr().contains(brokerId)) {
+      release(pushed);
+      failures.onBeyondRepair(partition, "the leader epoch of its last batch has changed");
+      ended(partition, followed, Ended.NOT_APPENDED);
+      return;
+    }
     boolean isWithin =
         log.logStartOffset() == log.logEndOffset()
             && pushed.fromOffset() == log.logEndOffset()

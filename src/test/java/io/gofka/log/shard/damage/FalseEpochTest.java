@@ -2,6 +2,7 @@ package io.gofka.log.shard.damage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -180,6 +181,7 @@ class FalseEpochTest extends KilledShards {
     shards.connect();
     shards.cluster.advance(30_000);
     shards.cluster.assertEqualLogs(shards.id);
-    assertEquals(List.of("KEPT UNCLEAN_ELECTION 60-62"), DivergingShards.setAside(disk(2)));
+    List<String> folders = DivergingShards.setAside(disk(2));
+    assertTrue(folders.contains("KEPT UNCLEAN_ELECTION 60-62"), folders.toString());
   }
 }

@@ -110,9 +110,9 @@
  * io.gofka.log.segment.TailScan} can't pass. When such data is missing, the partition goes offline
  * with a {@link io.gofka.log.disk.LogCorruptException}, and its files stay unchanged; {@code
  * ShardSetAside} renames their folder once another replica leads. A partition's only replica may go
- * on without its oldest segments ({@link io.gofka.log.partition.MissingStart}). The stamp reveals
- * when a small file belongs to another partition or segment. Indexes, snapshots and epochs can be
- * rebuilt from the segments.
+ * on without its oldest segments ({@link io.gofka.log.partition.MissingStart}), and waits for an
+ * operator at other missing offsets. The stamp reveals when a small file belongs to another
+ * partition or segment. Indexes, snapshots and epochs can be rebuilt from the segments.
  *
  * <h2>How compaction and repairs replace segments</h2>
  *

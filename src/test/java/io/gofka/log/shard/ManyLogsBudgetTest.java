@@ -70,10 +70,10 @@ class ManyLogsBudgetTest {
   }
 
   @Test
-  void firstRecordCreatesAFolderWithTwoFilesAndSyncsNothing() {
+  void firstRecordCreatesAFolderWithThreeFilesAndSyncsNothing() {
     calls.clear();
     fill("value");
-    assertEach("createFolder=1, file.size=1, file.write=1, isFolder=1, open=1, write=1");
+    assertEach("createFolder=1, file.size=1, file.write=1, isFolder=1, open=1, write=2");
   }
 
   @Test

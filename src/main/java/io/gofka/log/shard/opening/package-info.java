@@ -30,11 +30,11 @@
  *       and where a transaction may have ended. After {@code gofka scrub --give-up}, its unreadable
  *       sector becomes a damaged range, unless a transaction may have ended there.
  *   <li>An only replica also stays offline if an unfinished write ends the batches behind a lost
- *       header, because a record's value may be a piece of another log. Behind a lost header, a
- *       value passes for records only if its batches have later offsets, and join the record's end
- *       to the log's end or to the next batch without a gap.
+ *       header, because a record's value may be a piece of another log.
  *   <li>If an operator gives that damage up, all later batches are set aside, and their offsets are
  *       used again.
+ *   <li>An only replica whose segments lack synced batches stays offline. An operator can make
+ *       these offsets a gap. If a transaction may have ended there, later batches are set aside.
  * </ul>
  *
  * <h2>Records that a power failure may have torn</h2>
@@ -49,13 +49,14 @@
  * <h2>Leader epochs</h2>
  *
  * <p>No CRC protects a batch's leader epoch. A start corrects a last epoch that hasn't begun. An
- * epoch that has begun, and fits its neighbours, makes the replicas differ: the followers copy that
- * batch again. An election ignores such an epoch if a longer log has committed that batch, by its
- * high watermark. After a power failure, the stored high watermark is up to five seconds old. So a
- * false epoch in the last seconds' batches can still win, and the later records are set aside.
+ * epoch that has begun, and fits its neighbours, stays if no index covers it. In a log's last
+ * batch, it makes the followers copy that batch again. An election ignores such an epoch if a
+ * longer log has committed that batch, by its high watermark. After a power failure, the stored
+ * high watermark is up to five seconds old. So a false epoch in the last seconds' batches can still
+ * win, and the later records are set aside.
  *
- * <p>A follower with a false epoch can stay out of sync until its log is deleted: if the leader has
- * compacted past the follower's end, or if the epoch hasn't begun and the log was opened before the
- * image had the broker's registration.
+ * <p>A follower with a false epoch copies its whole log again if the leader has compacted past the
+ * follower's end. It can stay out of sync until its log is deleted if the epoch hasn't begun, and
+ * the log was opened before the image had the broker's registration.
  */
 package io.gofka.log.shard.opening;

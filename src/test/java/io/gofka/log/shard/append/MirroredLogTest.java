@@ -389,6 +389,7 @@ class MirroredLogTest {
     segment.sync();
     segment.release();
     follower.disk().delete(LogFiles.in(partition.toString(), LogFiles.PARTITION_METADATA));
+    follower.disk().files(LogFiles.OWNER).forEach(follower.disk()::delete);
     follower.disk().syncFolder(partition.toString());
     follower.disk().syncFolder(Disk.ROOT);
 

@@ -3,7 +3,6 @@ package io.gofka.log.shard.damage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogFiles;
@@ -218,7 +217,7 @@ class MissingOffsetsTest extends KilledShards {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void anyCopyServesAllItsBatchesAndLacksOnlyTheNamedOffsets(int seed) throws IOException {
+  void anyCopyKeepsAllItsBatchesAndLacksOnlyTheNamedOffsets(int seed) throws IOException {
     var random = new Random(seed);
     shards.append(random.nextInt(30));
     List<SortedMap<String, byte[]>> moments = new ArrayList<>();
@@ -254,7 +253,12 @@ class MissingOffsetsTest extends KilledShards {
       long each = offset;
       assertEquals(!served.containsKey(each), named.stream().anyMatch(it -> it.contains(each)));
     }
-    assertTrue(copied.tailMap(end).isEmpty(), "the log ends at " + end);
+    // Where no copied file calls a hole synced, it looks like the work of a power failure.
+    SortedMap<Long, ByteBuf> renamed = new TreeMap<>();
+    for (String file : disk(1).files(LogFiles.SEGMENT + LogFiles.DAMAGED)) {
+      renamed.putAll(batchesIn(Unpooled.wrappedBuffer(disk(1).content(file))));
+    }
+    assertEquals(copied.tailMap(end), renamed);
     shards.assertRepaired();
   }
 }

@@ -37,7 +37,7 @@ class ReadableAgainTest {
   private final List<OffsetRange> named = new ArrayList<>();
 
   private static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("n", 100));
+    return IntStream.range(0, 100);
   }
 
   @AfterEach

@@ -23,7 +23,12 @@ final class DamageCommands {
   private DamageCommands() {}
 
   static ForkedProcess.Result run(Broker at, String line) {
-    String[] words = (line + " --timeout 600 -b " + at.bootstrap()).split(" ");
+    return runWithDefaultTimeout(at, line + " --timeout 600");
+  }
+
+  /** For the doctor, which waits a part of its timeout for a leader that is offline. */
+  static ForkedProcess.Result runWithDefaultTimeout(Broker at, String line) {
+    String[] words = (line + " -b " + at.bootstrap()).split(" ");
     return ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
   }
 

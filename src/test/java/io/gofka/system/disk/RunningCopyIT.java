@@ -9,6 +9,7 @@ import io.gofka.support.InCi;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.SegmentFiles;
@@ -51,7 +52,12 @@ class RunningCopyIT {
       }
       node.start();
 
-      assertHas("'gofka scrub --give-up", gofka(node, 3, "doctor"));
+      Await.until(
+          "the doctor names the command",
+          () ->
+              DamageCommands.runWithDefaultTimeout(node, "doctor")
+                  .all()
+                  .contains("'gofka scrub --give-up"));
       String output = gofka(node, 0, "scrub --give-up --yes");
 
       assertHas("broker 1: orders-0, offset 1 Each log keeps its other records", output);

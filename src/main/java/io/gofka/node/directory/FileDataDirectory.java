@@ -147,7 +147,11 @@ public final class FileDataDirectory implements AutoCloseable {
       Optional<byte[]> stored = disk.read(NODE_ID_FILE, MAX_NODE_ID_BYTES);
       String owner = new String(stored.orElse(new byte[0]), StandardCharsets.UTF_8).strip();
       if (stored.isPresent() && !owner.equals(nodeId) && mayBeTorn(stored.get(), line)) {
-        owner = firstVoterName().filter(name -> !name.equals(nodeId)).orElse("");
+        // A used directory that has joined its cluster may belong to any node.
+        owner =
+            firstVoterName()
+                .map(name -> name.equals(nodeId) ? "" : name)
+                .orElse(isUnused() ? "" : owner);
       }
       // First start, or one that was interrupted here, or that never came to join a cluster.
       if (owner.isEmpty() || (isSpeltOtherwise(owner, nodeId) && isUnused())) {

@@ -107,6 +107,14 @@ class FileDataDirectoryTest {
   }
 
   @Test
+  void zeroedNameIsWrittenAgainWithoutMetadataOnlyWhileThereAreNoLogs() throws IOException {
+    assertEquals("one\n", claim("0000", "one"));
+    Files.createDirectory(folder.resolve("logs"));
+    String refusal = claim("0000", "two");
+    assertTrue(refusal.contains("node-id is damaged, and doesn't name node two."), refusal);
+  }
+
+  @Test
   void tornOrShorterNameOfAnotherNodeIsRefused() throws IOException {
     assertTrue(claim("tw00", "one").contains("node-id is damaged, and doesn't name node one."));
     assertTrue(claim("on\n", "one").contains("belongs to node on, but"));

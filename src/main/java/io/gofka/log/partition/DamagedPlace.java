@@ -12,11 +12,22 @@ import java.io.IOException;
  *
  * @param cut the end of the intact batches. A bad sector may lie up to a scan's chunk behind it.
  * @param lastEpoch leader epoch of the batch before the damage; -1 if unknown
- * @param syncedOffset up to where other files prove that the log was durable; for {@link
- *     Kind#MISSING}, the end of the missing offsets
+ * @param syncedOffset up to where other files prove that the log was durable
+ * @param missingEndOffset for {@link Kind#MISSING}, where the next segment begins, or else the
+ *     synced offset
  */
 public record DamagedPlace(
-    TopicIdPartition partition, LogCut cut, int lastEpoch, long syncedOffset, Kind kind) {
+    TopicIdPartition partition,
+    LogCut cut,
+    int lastEpoch,
+    long syncedOffset,
+    Kind kind,
+    long missingEndOffset) {
+
+  DamagedPlace(
+      TopicIdPartition partition, LogCut cut, int lastEpoch, long syncedOffset, Kind kind) {
+    this(partition, cut, lastEpoch, syncedOffset, kind, cut.offset());
+  }
 
   /** What is known of the damage. */
   public enum Kind {
@@ -54,12 +65,12 @@ public record DamagedPlace(
 
   /** For {@link Kind#MISSING}. */
   public OffsetRange missingOffsets() {
-    return new OffsetRange(cut.offset(), syncedOffset);
+    return new OffsetRange(cut.offset(), missingEndOffset);
   }
 
   /** Lets the log go on behind the {@link #missingOffsets}. Blocks on the disk. */
   public void leaveGap(Disk disk) throws IOException {
-    new LogTruncation(disk, folder(), partition).leaveGap(cut, syncedOffset, lastEpoch);
+    new LogTruncation(disk, folder(), partition).leaveGap(cut, missingEndOffset, lastEpoch);
   }
 
   DamagedPlace as(Kind other) {

@@ -105,7 +105,7 @@ final class LogTruncation {
   /**
    * Replaces the rest of a segment by an empty batch up to {@code endOffset}, so that no offset is
    * used twice. Later segments stay. After a crash, the same offsets are still missing, or the
-   * batch is complete.
+   * batch is complete: recovery takes a torn batch without records for missing offsets.
    */
   void leaveGap(LogCut cut, long endOffset, int leaderEpoch) throws IOException {
     // The files that go next may be the only proof of the missing offsets.

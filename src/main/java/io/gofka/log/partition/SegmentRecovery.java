@@ -541,6 +541,10 @@ final class SegmentRecovery {
     if (found.isUnreadable) {
       return Optional.of(Kind.UNREADABLE);
     }
+    boolean hasNoRecords = found.fileSize - segment.sizeBytes() <= RecordBatch.HEADER_BYTES;
+    if (isOnlyReplica && !reachesSyncedOffset && hasNoRecords) {
+      return Optional.empty(); // The offsets are missing: see LogTruncation.leaveGap.
+    }
     try (DiskFile file = disk.open(segment.path())) {
       var tail = new InvalidTail(file, segment, found.fileSize);
       boolean mayBeTorn = mayBeUnsynced && (mayHaveLostPower || tail.mayBeUnfinishedWrite());
@@ -576,7 +580,8 @@ final class SegmentRecovery {
             && valid.offset() < Math.min(syncedOffset, endOffset)
             && endOffset - valid.baseOffset() <= Integer.MAX_VALUE;
     return isMissing
-        ? Optional.of(new DamagedPlace(partition, valid, lastEpoch(), endOffset, Kind.MISSING))
+        ? Optional.of(
+            new DamagedPlace(partition, valid, lastEpoch(), syncedOffset, Kind.MISSING, endOffset))
         : Optional.empty();
   }
 

@@ -1,11 +1,13 @@
 package io.gofka.log.shard.opening;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.log.message.GiveUpRecords;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.DamagedPlace;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardWork;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.disk.Disk;
 import java.util.Collections;
 import java.util.HashMap;
@@ -109,6 +111,9 @@ public final class WaitingLogs {
   }
 
   private static Optional<String> refusal(ShardPartition partition, Wait wait) {
+    if (partition.hasSingleReplica() && wait.place.kind() == DamagedPlace.Kind.MISSING) {
+      return partition.pointer().flatMap(bucket -> refusalToHide(bucket, wait.place));
+    }
     if (partition.hasSingleReplica() || copiesFromLeader(partition)) {
       return Optional.empty();
     }
@@ -121,6 +126,26 @@ public final class WaitingLogs {
             silent ->
                 "Broker %s doesn't answer, and may have a good copy. Start that broker, and run the command again."
                     .formatted(Collections.min(silent)));
+  }
+
+  /** Reads from the log's start on are local, so a gap would hide the bucket's records. */
+  private static Optional<String> refusalToHide(TierPointer bucket, DamagedPlace place) {
+    OffsetRange missing = place.missingOffsets();
+    long startOffset = Math.max(missing.startOffset(), bucket.startOffset());
+    long endOffset = Math.min(missing.endOffset(), bucket.endOffset());
+    if (startOffset >= endOffset) {
+      return Optional.empty();
+    }
+    boolean laterSegmentContinuesBucket =
+        endOffset == missing.endOffset() && endOffset < place.syncedOffset();
+    String remedy =
+        laterSegmentContinuesBucket
+            ? "move the segments before offset %s out of %s".formatted(endOffset, place.folder())
+            : "move the folder %s out of the log directory. The log then continues the bucket at offset %s: later records are only in that folder, and new records get their offsets"
+                .formatted(place.folder(), bucket.endOffset());
+    return Optional.of(
+        "The files of %s lack %s, which the bucket has, and a gap would hide these records. Put the files back, or stop the node and %s."
+            .formatted(place.partition(), new OffsetRange(startOffset, endOffset), remedy));
   }
 
   /** The place at which the opening that begins now may give records up. */

@@ -121,6 +121,11 @@ public final class ShardPartition {
     }
   }
 
+  /** Empty if the topic isn't tiered. Known also while the log is unopened. */
+  public Optional<TierPointer> pointer() {
+    return pointer;
+  }
+
   public void updatePointer(Optional<TierPointer> committed) {
     pointer = committed;
     log.ifPresent(open -> open.tier().update(committed));

@@ -3,12 +3,14 @@ package io.gofka.log.shard.damage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.OffsetRange;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.DivergingShards;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -183,6 +186,96 @@ class MissingOffsetsTest extends KilledShards {
     giveUp(1);
     assertEquals(1, shards.log(1).lastStableOffset());
     assertEquals(List.of("KEPT BEHIND_DAMAGE 2-" + end), DivergingShards.setAside(disk(1)));
+  }
+
+  @Test
+  void offsetsBehindAMissingMarkerAreNamedUpToTheSyncedOffset() throws IOException {
+    shards.putInTransaction(7, "aborted");
+    int size = disk(1).content(SEGMENT).length;
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    append(17);
+    String last = shards.log(1).reader().segmentFor(19).path();
+    shorten(SEGMENT, size);
+    shorten(last, batchBytes);
+    killAll();
+    assertEquals(List.of(new OffsetRange(2, 20)), ask(1, List.of()).ranges());
+  }
+
+  /** A sector's border may lie anywhere in the batch that fills the gap. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void gapThatAPowerFailureHasTornUsesNoOffsetTwice(boolean losesStart) throws IOException {
+    append(19);
+    int gap = 3 * batchBytes;
+    shorten(SECOND, gap);
+    killAll();
+    giveUp(1);
+    var givenUp = disk(1).image();
+    for (int lost = RecordBatch.HEADER_BYTES; lost > 0; lost--) {
+      byte[] torn = givenUp.get(SECOND).clone();
+      int from = losesStart ? gap : torn.length - lost;
+      Arrays.fill(torn, from, from + lost, (byte) 0);
+      disk(1).restore(givenUp);
+      disk(1).put(SECOND, torn);
+      killAll();
+      shards.age();
+      if (!state(1).isReadable()) {
+        assertMissing(15, 20);
+        giveUp(1);
+      }
+      assertEquals(20, shards.log(1).logEndOffset(), lost + " bytes are zero");
+      assertEquals(List.of(), DivergingShards.setAside(disk(1)));
+    }
+  }
+
+  private void startTieredWithout15To24(long bucketStartOffset, long bucketEndOffset)
+      throws IOException {
+    append(29);
+    int epoch = shards.log(1).epochAt(0);
+    shorten(SECOND, 3 * batchBytes);
+    killAll();
+    var pointer = new TierPointer(1, "manifest", bucketStartOffset, bucketEndOffset, epoch);
+    shards.cluster.tier(shards.id, Optional.of(pointer));
+  }
+
+  private String refusalOf15To24() {
+    Lost lost = ask(1, List.of(new OffsetRange(15, 24)));
+    shards.age();
+    assertEquals(LogState.UNOPENED, state(1));
+    return lost.refusal().orElseThrow();
+  }
+
+  @Test
+  void gapDoesNotHideRecordsOfTheBucket() throws IOException {
+    startTieredWithout15To24(0, 24);
+    String refusal = refusalOf15To24();
+    assertTrue(refusal.contains("move the segments before offset 24 out of t-0"), refusal);
+
+    disk(1).delete(SEGMENT);
+    disk(1).delete(SECOND);
+    killAll();
+    shards.age();
+
+    assertEquals(24, shards.log(1).logStartOffset());
+    assertEquals(0, shards.log(1).tier().visibleStartOffset());
+    var later = batchesIn(Unpooled.wrappedBuffer(written)).tailMap(24L);
+    assertEquals(later, batchesIn(shards.consume(24).bytes()));
+  }
+
+  @Test
+  void gapThatIsPartlyInTheBucketIsRefused() throws IOException {
+    startTieredWithout15To24(0, 16);
+    String refusal = refusalOf15To24();
+    assertTrue(refusal.contains("continues the bucket at offset 16"), refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,15", "24,26"})
+  void gapOutsideTheBucketIsGivenUp(long startOffset, long endOffset) throws IOException {
+    startTieredWithout15To24(startOffset, endOffset);
+    assertMissing(15, 24);
+    giveUp(1);
+    assertEquals(30, shards.log(1).logEndOffset());
   }
 
   /** Only the index tells of the missing offsets. */

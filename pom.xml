@@ -1339,7 +1339,7 @@
         </executions>
       </plugin>
 
-      <!-- INSTALL adds the sources, and DEPLOY the Javadoc and the bill of materials. Test: DeployIT. -->
+      <!-- INSTALL adds the sources, and DEPLOY the Javadoc. Test: DeployIT. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <version>3.4.0</version>

@@ -2,6 +2,7 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.common.Counts;
 import io.gofka.common.DiskHealth;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
@@ -156,8 +157,8 @@ public final class DiskChecks {
             Cause.KEPT_FOLDERS_FILL_DISK,
             "Kept folders take %s of the disk of %s, which has only %s free."
                 .formatted(percent(space.keptPart()), place, percent(space.freePart())),
-            "'gofka set-aside --broker %s' lists the folders. Save what you need with 'gofka set-aside print FOLDER', then run 'gofka set-aside delete FOLDER'."
-                .formatted(space.nodeId()));
+            "'%s' lists the folders. Save what you need with 'gofka set-aside print FOLDER', then run 'gofka set-aside delete FOLDER'."
+                .formatted(ShellCommand.of("gofka set-aside --broker %s", space.nodeId())));
     verdict.add(space.freePart() < CRITICAL ? finding.withStatus(Finding.Status.FAILURE) : finding);
   }
 

@@ -7,6 +7,7 @@ import io.gofka.cli.CommandOutput;
 import io.gofka.cli.LogStream;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.launch.ClassDataArchive;
+import io.gofka.client.value.TopicNames;
 import io.gofka.local.HeldPort;
 import io.gofka.local.LocalCluster;
 import io.gofka.local.LocalClusterBuilder;
@@ -156,7 +157,7 @@ public final class DevCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--topic must be NAME or NAME:PARTITIONS, as in orders:3, but is '" + topic + "'.");
     }
-    builder.topic(parts[0], parts.length == 2 ? Integer.parseInt(parts[1]) : 1);
+    builder.topic(TopicNames.check(parts[0]), parts.length == 2 ? Integer.parseInt(parts[1]) : 1);
   }
 
   private static void addSetting(LocalClusterBuilder builder, String setting) {

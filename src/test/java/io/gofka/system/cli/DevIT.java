@@ -139,7 +139,7 @@ class DevIT {
     }
     assertFails(1, "num.partitions is \"many\"", "--config=num.partitions=many");
     assertFails(1, "missing.yaml", "--file=missing.yaml");
-    assertFails(1, "a b", "--topic=a b");
+    assertFails(2, "a b", "--topic=a b");
     assertFails(2, "--topic must be", "--topic=orders:many");
 
     JsonObject ready = ready(start("--port=" + port, "--http-port=" + httpPort));

@@ -407,6 +407,9 @@ class KafkaServerVerticleTest {
     Socket waiting = connect();
     sendHeartbeat(waiting, 1);
     nextHeartbeat();
+    // The acceptor's thread installs the first connection's guard in a turn after an accept.
+    sendHeartbeat(connect(), 1);
+    nextHeartbeat();
     var disk = new CompletableFuture<Void>();
     serverLoop.runOnContext(now -> disk.join());
     try {

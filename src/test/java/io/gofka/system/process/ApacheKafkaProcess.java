@@ -182,6 +182,9 @@ public final class ApacheKafkaProcess extends BrokerProcess {
           .ifPresentOrElse(place -> putPlace(properties, place), () -> putAlone(properties));
       putListeners(properties);
     }
+    if (settings.place().isEmpty()) {
+      putOneReplica(properties);
+    }
     properties.put("log.dirs", dataDir().toString());
     properties.putAll(settings.kafka());
     return properties;
@@ -207,7 +210,10 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     properties.put("process.roles", "broker,controller");
     properties.put("node.id", "1");
     properties.put(QUORUM_SERVERS, "127.0.0.1:" + controllerPort);
-    // What a single node needs; its defaults are meant for three.
+  }
+
+  /** What a single node needs; its defaults are meant for three. */
+  private static void putOneReplica(Properties properties) {
     properties.put("offsets.topic.replication.factor", "1");
     properties.put("transaction.state.log.replication.factor", "1");
     properties.put("transaction.state.log.min.isr", "1");

@@ -7,18 +7,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brokers of an older Apache Kafka, whose jars Maven fetches. Before 3.0 they share a ZooKeeper.
+ * Brokers of an older Apache Kafka, from 2.1 on, whose jars Maven fetches. Before 3.0 they share a
+ * ZooKeeper.
  */
 public final class OlderKafka implements AutoCloseable {
+  private static final String LOGGING = "ch.qos.logback:logback-classic:1.2.13";
+
   private final String classPath;
   private final int zooKeeperPort = Ports.free();
   private final Optional<ForkedProcess> zooKeeper;
 
   public OlderKafka(String version) throws IOException {
-    classPath =
-        MavenJars.classPath(
-            "org.apache.kafka:kafka_2.13:" + version, "ch.qos.logback:logback-classic:1.2.13");
+    classPath = classPathOf(version);
     zooKeeper = version.startsWith("2.") ? Optional.of(startZooKeeper()) : Optional.empty();
+  }
+
+  private static String classPathOf(String version) {
+    // These releases have no build for Scala 2.13, and their ZooKeeper can't connect on Java 17.
+    return version.matches("2\\.[0-3]\\..*")
+        ? MavenJars.classPath(
+            "org.apache.kafka:kafka_2.12:" + version,
+            LOGGING,
+            "org.apache.zookeeper:zookeeper:3.5.9")
+        : MavenJars.classPath("org.apache.kafka:kafka_2.13:" + version, LOGGING);
   }
 
   private ForkedProcess startZooKeeper() throws IOException {

@@ -48,6 +48,8 @@
  *       <td>state of producers and open transactions before that offset, see {@code
  *           ProducerSnapshot}; the newest two are kept, and in a tiered log those where a segment begins</td></tr>
  *   <tr><td>{@code leader-epoch-checkpoint}</td><td>as in Kafka, with a stamp: see {@code LeaderEpochs}</td></tr>
+ *   <tr><td>{@code recent-epochs.tmp}</td>
+ *       <td>the same, while an epoch begins behind the recovery point: see {@code RecentEpochs}</td></tr>
  *   <tr><td>{@code log-start-offset}</td>
  *       <td>decimal, with a stamp; exists once records were deleted, and is written before their
  *           files are removed</td></tr>
@@ -74,6 +76,8 @@
  *           replaces: see below</td></tr>
  *   <tr><td>{@code <offset>.missing}</td>
  *       <td>empty; the log has gone on without the segments before that offset</td></tr>
+ *   <tr><td>{@code <offset>.fence}</td>
+ *       <td>empty; offsets were given up from there on, so earlier transactions may lack their markers</td></tr>
  *   <tr><td>{@code unreported-cut}</td>
  *       <td>empty; recovery has cut off damage, and the start has not reported the loss yet</td></tr>
  *   <tr><td>{@code *.damaged}</td>

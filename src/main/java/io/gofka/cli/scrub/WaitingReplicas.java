@@ -54,7 +54,8 @@ record WaitingReplicas(ScrubRun run, List<LostRecords> offsets) {
     out.println(
         "Each log keeps its other records. Giving these offsets up can't be undone. "
             + GiveUp.consequences(missing)
-            + " A transaction whose marker is missing may get another outcome.");
+            + " A transaction that is open before these offsets may be aborted in that partition,"
+            + " even if its producer commits it.");
   }
 
   private static void printDamaged(List<LostRecords> damaged, PrintWriter out) {

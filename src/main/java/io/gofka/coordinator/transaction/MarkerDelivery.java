@@ -195,7 +195,7 @@ final class MarkerDelivery {
       // The partition will never accept this marker; waiting would block the id for ever.
       delivery.unmarked.remove(partition);
       step.report(
-          "Transaction %s: %s gets no marker, because it already has a later epoch than %s"
+          "Transaction %s: %s gets no marker, because it has a later epoch than %s, or has given up offsets during the transaction"
               .formatted(delivery.transactionalId, partition, delivery.decided.producer()));
     } else {
       retryLater(step, delivery, partition + " has answered " + error);

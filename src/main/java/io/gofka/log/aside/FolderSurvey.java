@@ -35,6 +35,8 @@ public final class FolderSurvey {
           LogFiles.PARTITION_METADATA,
           LogFiles.OWNER,
           LogFiles.LEADER_EPOCHS,
+          LogFiles.RECENT_EPOCHS,
+          LogFiles.FENCE,
           LogFiles.LOG_START,
           LogFiles.SYNCED_OFFSET,
           LogFiles.CLEANER_OFFSET,

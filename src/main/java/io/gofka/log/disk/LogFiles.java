@@ -23,6 +23,9 @@ public final class LogFiles {
   /** An empty file: the segments before the offset in its name were missing at a start. */
   public static final String MISSING = ".missing";
 
+  /** An empty file: a transaction that began below the offset in its name may lack its marker. */
+  public static final String FENCE = ".fence";
+
   /** The damaged bytes of records that were given up, from the offset in the name. */
   public static final String LOST = ".lost" + DAMAGED;
 
@@ -35,6 +38,7 @@ public final class LogFiles {
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
+  public static final String RECENT_EPOCHS = "recent-epochs" + TEMPORARY;
   public static final String CLEANER_OFFSET = "cleaner-offset";
   public static final String CLEANER_REMOVALS = "cleaner-removals";
   public static final String GIVEN_UP_OFFSET = "given-up-offset";

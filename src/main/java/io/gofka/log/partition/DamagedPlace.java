@@ -73,6 +73,12 @@ public record DamagedPlace(
     new LogTruncation(disk, folder(), partition).leaveGap(cut, missingEndOffset, lastEpoch);
   }
 
+  /** See {@code ProducerState.fenceTransactionsBefore}. Blocks on the disk. */
+  public void fenceOpenTransactions(Disk disk) throws IOException {
+    disk.open(LogFiles.in(folder(), LogFiles.name(cut.offset(), LogFiles.FENCE))).release();
+    disk.syncFolder(folder());
+  }
+
   DamagedPlace as(Kind other) {
     return new DamagedPlace(partition, cut, lastEpoch, syncedOffset, other);
   }

@@ -71,6 +71,16 @@ public final class LeaderEpochs {
     return NONE;
   }
 
+  /** Start of the latest epoch; {@link #NONE} when none has begun. */
+  long latestStartOffset() {
+    return entries.isEmpty() ? NONE : entries.get(entries.size() - 1).offset();
+  }
+
+  /** The same as {@link #epochAt}, for an old copy that may lack later epochs. */
+  int certainEpochAt(long offset) {
+    return offset <= latestStartOffset() ? epochAt(offset) : NONE;
+  }
+
   /** Writing the file may have failed: it has to be written again. */
   void notStored() {
     changed = !entries.isEmpty();

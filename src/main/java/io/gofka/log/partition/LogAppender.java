@@ -8,6 +8,7 @@ import io.gofka.log.segment.SegmentList;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Assigns positions to appended batches. Part of {@link PartitionLog}, on its thread.
@@ -219,5 +220,9 @@ final class LogAppender {
       log.producers().appended(batch, timestampMs).ifPresent(segment::onAborted);
     }
     recoveryPoint.onAppended(nowMs);
+    Optional<DiskTask> note = recoveryPoint.recentEpochs().onAppended(append.leaderEpoch());
+    if (note.isPresent()) {
+      log.addDiskTask(note.get());
+    }
   }
 }

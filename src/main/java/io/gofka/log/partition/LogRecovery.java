@@ -46,6 +46,7 @@ public final class LogRecovery {
   private final List<Long> indexOffsets = new ArrayList<>();
   private final List<Long> snapshotOffsets = new ArrayList<>();
   private final List<Long> deletedOffsets = new ArrayList<>();
+  private final List<Long> fenceOffsets = new ArrayList<>(0);
   private final List<String> leftovers = new ArrayList<>();
   private final AbortedRecovery aborted = new AbortedRecovery();
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
@@ -170,6 +171,7 @@ public final class LogRecovery {
       LogFiles.offset(name, LogFiles.INDEX).ifPresent(indexOffsets::add);
       LogFiles.offset(name, LogFiles.PRODUCERS).ifPresent(snapshotOffsets::add);
       LogFiles.offset(name, LogFiles.SEGMENT + LogFiles.DELETED).ifPresent(deletedOffsets::add);
+      LogFiles.offset(name, LogFiles.FENCE).ifPresent(fenceOffsets::add);
       missingEndOffset = LogFiles.offset(name, LogFiles.MISSING).orElse(missingEndOffset);
       if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
         leftovers.add(name);
@@ -188,10 +190,15 @@ public final class LogRecovery {
     // were stored.
     long knownLogStart = Math.max(storedLogStart, stored.map(LeaderEpochs::firstOffset).orElse(0L));
     knownLogStart = Math.max(knownLogStart, minLogStart);
+    Optional<LeaderEpochs> recent =
+        leftovers.contains(LogFiles.RECENT_EPOCHS)
+            ? RecentEpochs.read(disk, folder, partition)
+            : Optional.empty();
     SegmentRecovery.Result found =
         new SegmentRecovery(
                 disk, folder, partition, config, timestampMs, cleaned, deletedOffsets, aborted)
             .stoppingAtDamage(past, isOnlyReplica)
+            .knowing(recent.orElseGet(LeaderEpochs::new))
             .recover(
                 baseOffsets, indexOffsets, knownLogStart, Math.max(synced, syncedBefore(stored)));
     if (found.damagedPlace().isPresent()) {
@@ -222,6 +229,20 @@ public final class LogRecovery {
     RecoveryPoint recoveryPoint =
         new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots, thresholds);
     freeSpace();
+    if (leftovers.remove(LogFiles.RECENT_EPOCHS)) {
+      if (recent.isPresent() && recent.get().latestStartOffset() < active.endOffset()) {
+        recoveryPoint.recentEpochs().onFound();
+      } else {
+        removeOutdated(LogFiles.RECENT_EPOCHS);
+      }
+    }
+    for (long fenceOffset : fenceOffsets) {
+      if (fenceOffset <= active.endOffset()) {
+        snapshot.state().fenceTransactionsBefore(fenceOffset);
+      } else {
+        removeOutdated(LogFiles.name(fenceOffset, LogFiles.FENCE));
+      }
+    }
     if (snapshot.offset() < found.provenOffset() || (known.isEmpty() && found.provenOffset() > 0)) {
       recoveryPoint.onStateFilesBehind();
     }
@@ -255,6 +276,12 @@ public final class LogRecovery {
         snapshot.state(),
         snapshots,
         recoveryPoint);
+  }
+
+  /** For a file about offsets that the log has lost, before other records get these offsets. */
+  private void removeOutdated(String name) throws IOException {
+    disk.delete(LogFiles.in(folder, name));
+    disk.syncFolder(folder);
   }
 
   private DamagedPlaceException stopAt(DamagedPlace place, SegmentRecovery.Result found)

@@ -67,6 +67,7 @@ final class RecoveryPoint {
   private final String folder;
   private final TopicIdPartition partition;
   private final LeaderEpochs epochs;
+  private final RecentEpochs recentEpochs;
   private final ProducerState producers;
   private final LogSnapshots snapshots;
   private final Thresholds thresholds;
@@ -94,9 +95,14 @@ final class RecoveryPoint {
     this.folder = folder;
     this.partition = partition;
     this.epochs = epochs;
+    this.recentEpochs = new RecentEpochs(disk, folder, partition, epochs);
     this.producers = producers;
     this.snapshots = snapshots;
     this.thresholds = thresholds;
+  }
+
+  RecentEpochs recentEpochs() {
+    return recentEpochs;
   }
 
   /** The index of the segment covers this many bytes of it. */
@@ -201,6 +207,7 @@ final class RecoveryPoint {
     storeEpochs(how).ifPresent(proofs::add);
     proofs.add(snapshots.take(segment.endOffset(), producers.encode()));
     proofs.add(writeIndex(segment, how));
+    recentEpochs.onIndexed().ifPresent(proofs::add);
     return proofs;
   }
 

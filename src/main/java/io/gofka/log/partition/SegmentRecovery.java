@@ -57,6 +57,7 @@ final class SegmentRecovery {
   private final AbortedRecovery aborted;
   private Optional<LogPast> past = Optional.empty();
   private boolean isOnlyReplica;
+  private LeaderEpochs recentEpochs = new LeaderEpochs();
   private Optional<DamagedPlace> damagedPlace = Optional.empty();
   // An index has batches that the segments lack. Refused, unless missing offsets explain that.
   private Optional<LogCorruptException> unexplained = Optional.empty();
@@ -129,6 +130,12 @@ final class SegmentRecovery {
   SegmentRecovery stoppingAtDamage(Optional<LogPast> known, boolean onlyReplica) {
     past = known;
     isOnlyReplica = onlyReplica;
+    return this;
+  }
+
+  /** See {@link RecentEpochs}. */
+  SegmentRecovery knowing(LeaderEpochs recent) {
+    recentEpochs = recent;
     return this;
   }
 
@@ -474,7 +481,8 @@ final class SegmentRecovery {
               syncedOffset,
               later.stream().findFirst(),
               laterEpoch,
-              epoch -> epoch <= laterEpoch || past.isEmpty() || past.get().mayHaveEpoch(epoch));
+              epoch -> epoch <= laterEpoch || past.isEmpty() || past.get().mayHaveEpoch(epoch),
+              recentEpochs::certainEpochAt);
       var scan = new TailScan(file, bounds, config.indexIntervalBytes());
       Indexed found = scan.run(known);
       if (scan.unreadable().isPresent() && past.isEmpty()) {

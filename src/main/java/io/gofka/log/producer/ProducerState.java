@@ -42,6 +42,7 @@ public final class ProducerState {
   // Since the map was created.
   private int mostProducers;
   private ProducerMemory memory;
+  private long fenceOffset;
 
   public ProducerState(ProducerMemory memory) {
     this.memory = memory;
@@ -161,6 +162,9 @@ public final class ProducerState {
    */
   private void checkTransaction(ProducerEntry producer, RecordBatch batch) {
     boolean open = producer != null && producer.isInTransaction();
+    if (open) {
+      checkNotFenced(producer, batch);
+    }
     if (open && !batch.isTransactional()) {
       throw new ApiException(
           ErrorCode.INVALID_TXN_STATE,
@@ -230,6 +234,30 @@ public final class ProducerState {
       throw new ApiException(
           ErrorCode.CONCURRENT_TRANSACTIONS,
           "an earlier transaction of producer " + batch.producerId() + " has to be ended first");
+    }
+    if (!epochBumped && marker.type() == EndTxnMarker.Type.COMMIT && producer.isInTransaction()) {
+      checkNotFenced(producer, batch);
+    }
+  }
+
+  /**
+   * An operator has given up offsets from {@code offset} on, which may have had markers. In the old
+   * protocol, a producer's next transaction has the same epoch, so its commit would also commit
+   * records that were aborted. Therefore a transaction that began before that offset gets no
+   * further records, and no commit of the old protocol. It is then aborted as an orphan.
+   */
+  public void fenceTransactionsBefore(long offset) {
+    fenceOffset = Math.max(fenceOffset, offset);
+  }
+
+  /** A later epoch is another transaction, which waits until the orphan is ended. */
+  private void checkNotFenced(ProducerEntry producer, RecordBatch batch) {
+    if (producer.transactionFirstOffset < fenceOffset && batch.producerEpoch() == producer.epoch) {
+      throw new ApiException(
+          ErrorCode.INVALID_PRODUCER_EPOCH,
+          "the transaction of producer "
+              + batch.producerId()
+              + " may have ended in offsets that were given up, and has to be aborted");
     }
   }
 

@@ -64,6 +64,22 @@ final class FlipSearch {
     return onlyOf(bits);
   }
 
+  /** The same for the scanner's batch, if another file knows its leader epoch. */
+  OptionalLong bitAgainstNotedEpoch() throws IOException {
+    RecordBatch batch = scanner.header();
+    int noted = bounds.notedEpoch().applyAsInt(batch.baseOffset());
+    if (noted < 0 || noted == batch.partitionLeaderEpoch()) {
+      return OptionalLong.empty();
+    }
+    return onlyOf(
+        explainingBits(
+            scanner.position(),
+            scanner.headerAt(scanner.position()).orElseThrow(),
+            RecordBatch.PARTITION_LEADER_EPOCH_AT,
+            Integer.BYTES,
+            original -> original.partitionLeaderEpoch() == noted));
+  }
+
   /** The same for a last batch whose leader epoch hasn't begun. */
   OptionalLong bitInLastEpoch(SegmentSummary before) throws IOException {
     RecordBatch last = scanner.headerAt(before.sizeBytes()).orElseThrow();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.function.LongToIntFunction;
 
 /**
  * Scans the batches that no index covers, as long as each is complete and continues the batch
@@ -41,6 +42,7 @@ public final class TailScan {
    * @param laterEpoch leader epoch of the first batch after the segment; negative without such a
    *     batch, and {@code Integer.MAX_VALUE} if its header is damaged
    * @param mayHaveEpoch false for a leader epoch that hasn't begun
+   * @param notedEpoch the leader epoch at an offset according to another file; negative if unknown
    */
   public record Bounds(
       long baseOffset,
@@ -50,7 +52,8 @@ public final class TailScan {
       long syncedOffset,
       Optional<Long> nextBaseOffset,
       int laterEpoch,
-      IntPredicate mayHaveEpoch) {
+      IntPredicate mayHaveEpoch,
+      LongToIntFunction notedEpoch) {
     boolean continues(RecordBatch batch, long endOffset, int lastEpoch) {
       return (mayHaveGaps ? batch.baseOffset() >= endOffset : batch.baseOffset() == endOffset)
           && batch.partitionLeaderEpoch() >= Math.max(minEpoch, lastEpoch)
@@ -96,17 +99,21 @@ public final class TailScan {
   private Indexed run(Indexed known, SegmentIndexer indexer) throws IOException {
     // Set while the last batch raises the leader epoch or follows a gap, which no CRC confirms.
     Optional<SegmentSummary> beforeLeap = Optional.empty();
-    OptionalLong flippedBit;
+    OptionalLong flippedBit = OptionalLong.empty();
     try (BatchScanner scanner = scanner(indexer.sizeBytes(), indexer.endOffset())) {
       var flips = new FlipSearch(scanner, bounds);
       while (scanner.next()
           && bounds.continues(scanner.header(), indexer.endOffset(), indexer.lastEpoch())) {
         RecordBatch batch = scanner.header();
-        if (!scanner.crcMatches()) {
-          if (!flips.isInRecords()) {
+        if (scanner.crcMatches()) {
+          flippedBit = flips.bitAgainstNotedEpoch();
+          if (flippedBit.isPresent()) {
             break;
           }
+        } else if (flips.isInRecords()) {
           damage.add(new OffsetRange(batch.baseOffset(), batch.nextOffset()));
+        } else {
+          break;
         }
         boolean leaps =
             batch.baseOffset() > indexer.endOffset()
@@ -114,7 +121,9 @@ public final class TailScan {
         beforeLeap = leaps ? Optional.of(indexer.summary()) : Optional.empty();
         indexer.add(batch, indexIntervalBytes);
       }
-      flippedBit = flips.correctableBit(indexer.summary(), beforeLeap);
+      if (flippedBit.isEmpty()) {
+        flippedBit = flips.correctableBit(indexer.summary(), beforeLeap);
+      }
       if (flippedBit.isEmpty() && hasFalseEpoch(beforeLeap, indexer)) {
         flippedBit = flips.bitInLastEpoch(beforeLeap.get());
       }

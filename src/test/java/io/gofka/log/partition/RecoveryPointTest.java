@@ -65,7 +65,7 @@ class RecoveryPointTest {
   private void append(long nowMs) throws IOException {
     ByteBuf records = Batches.plain(NOW, "x".repeat(BATCH_BYTES / 2)); // As key and value.
     try {
-      LogAppend append = log.begin(Batches.view(records), records.readableBytes(), 3, NOW);
+      LogAppend append = log.begin(Batches.view(records), records.readableBytes(), 0, NOW);
       append.write();
       log.commit(append, NOW, nowMs);
     } finally {

@@ -150,6 +150,7 @@ public final class ShardWrites {
   }
 
   private void reportWritten(ShardPartition partition, LogWrite write) {
+    work.runDiskTasks(partition);
     if (partition.config().flushMs() != Long.MAX_VALUE
         && write.log().flushedOffset() < write.log().logEndOffset()) {
       work.flushLater(partition);

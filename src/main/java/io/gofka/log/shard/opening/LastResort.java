@@ -86,6 +86,9 @@ public final class LastResort {
             .clearBadSectors(path.equals(place.path()) ? place.cut().position() : 0);
       }
     }
+    if (isOnlyReplica && place.kind() == Kind.IN_TRANSACTION) {
+      place.fenceOpenTransactions(disk);
+    }
     return place.kind() == Kind.UNREADABLE || setRestAside();
   }
 
@@ -124,6 +127,7 @@ public final class LastResort {
   }
 
   private boolean leaveGap() throws IOException {
+    place.fenceOpenTransactions(disk);
     place.leaveGap(disk);
     LOG.warn(
         "{}: gave up the missing {}. Consumers skip the gap",

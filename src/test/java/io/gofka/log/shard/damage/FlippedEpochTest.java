@@ -2,15 +2,20 @@ package io.gofka.log.shard.damage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,20 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Offsets 0 to 4 have epoch 1, and offsets 5 to 9 have epoch 3, so some false epochs have begun.
  */
 class FlippedEpochTest extends KilledShards {
-  record Flip(int offset, int bit) {
-    private static int epochAt(int offset) {
-      return offset < 0 ? 0 : offset < 5 ? 1 : 3;
-    }
-
-    int falseEpoch() {
-      return epochAt(offset) ^ (1 << bit);
-    }
-
-    /** Without an index, nothing tells such an epoch from a true epoch. */
-    boolean fitsItsNeighbours() {
-      return epochAt(offset - 1) <= falseEpoch() && falseEpoch() <= epochAt(offset + 1);
-    }
-  }
+  record Flip(int offset, int bit) {}
 
   private static Stream<Flip> flips() {
     return Stream.of(0, 2, 4, 5, 8)
@@ -53,20 +45,13 @@ class FlippedEpochTest extends KilledShards {
   }
 
   private void assertAllHaveWhatWasWritten() throws IOException {
-    assertLogs(written);
-  }
-
-  private void assertLogs(byte[] ofBroker3) throws IOException {
     shards.connect();
     shards.cluster.advance(30_000);
     assertEquals(Set.of(1, 2, 3), Set.copyOf(shards.cluster.state(shards.id).isr()));
     for (int broker = 1; broker <= 3; broker++) {
       shards.scrub(broker);
       shards.cluster.advance(2_000);
-      assertArrayEquals(
-          broker == 3 ? ofBroker3 : written,
-          shards.broker(broker).bytes(shards.id),
-          "broker " + broker);
+      assertArrayEquals(written, shards.broker(broker).bytes(shards.id), "broker " + broker);
       assertEquals(
           List.of(),
           DivergingShards.setAside(disk(broker)).stream()
@@ -106,12 +91,45 @@ class FlippedEpochTest extends KilledShards {
     shards.cluster.lead("t", 1, 7, 1, 2);
     flip(3, flip);
     shards.broker(3).kill();
-    byte[] expected = written.clone();
-    if (flip.fitsItsNeighbours()) {
-      expected[flip.offset * shards.batchBytes(0) + RecordBatch.MAGIC_AT - 1] =
-          (byte) flip.falseEpoch();
-    }
-    assertLogs(expected);
+    assertAllHaveWhatWasWritten();
+  }
+
+  /** With epoch 1 at offset 5, the killed broker would confirm the record of broker 1 there. */
+  @Test
+  void killedLeaderHidesNoDivergence() throws IOException {
+    start(3);
+    shards.cluster.lead("t", 1, 1, 1, 2, 3);
+    append(5);
+    shards.isolate(1);
+    shards.append(1);
+    shards.cluster.lead("t", 2, 3, 2, 3);
+    shards.cluster.advance(100);
+    shards.append(RottingShards.batch("of broker 2", Optional.of("v")).build(), Origin.CLIENT);
+    shards.append(RottingShards.batch("of broker 2", Optional.of("v")).build(), Origin.CLIENT);
+    shards.age();
+    written = shards.broker(2).bytes(shards.id);
+    flip(2, new Flip(5, 1));
+    shards.broker(2).kill();
+    shards.cluster.lead("t", 2, 7, 2, 3);
+    assertAllHaveWhatWasWritten();
+  }
+
+  /** Epochs 3 and 7 differ in one bit. */
+  @Test
+  void epochThatWasTruncatedCorrectsNoLaterBatch() throws IOException {
+    start(3);
+    shards.cluster.lead("t", 1, 1, 1, 2, 3);
+    append(5);
+    shards.isolate(1);
+    shards.cluster.lead("t", 1, 3, 1, 2, 3);
+    shards.append(1);
+    String note = LogFiles.in("t-0", LogFiles.RECENT_EPOCHS);
+    assertTrue(disk(1).image().containsKey(note));
+    shards.cluster.lead("t", 2, 7, 2, 3);
+    shards.connect();
+    shards.age();
+    assertEquals(5, shards.log(1).logEndOffset());
+    assertFalse(disk(1).image().containsKey(note));
   }
 
   @ParameterizedTest

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetRange;
+import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.GiveUpRecords.Lost;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.DivergingShards;
+import io.gofka.log.shard.ManualShardHost;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -158,17 +162,58 @@ class MissingOffsetsTest extends KilledShards {
     assertMissing(25, 30);
   }
 
-  @Test
-  void snapshotBehindAMissingAbortMarkerDoesNotCommitTheTransaction() throws IOException {
-    shards.putInTransaction(7, "aborted");
+  private void giveUpTheMarkerOfProducer7(EndTxnMarker.Type type) throws IOException {
+    shards.putInTransaction(7, "open");
     int size = disk(1).content(SEGMENT).length;
-    shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.end(7, type);
     shards.broker(1).restart();
     shorten(SEGMENT, size);
     killAll();
     assertMissing(2, 3);
     giveUp(1);
-    assertEquals(1, shards.log(1).lastStableOffset());
+  }
+
+  private static ByteBuf commitOfProducer7(int epoch) {
+    return Batches.marker(EndTxnMarker.Type.COMMIT, 7, epoch, 0, ManualShardHost.NOW);
+  }
+
+  /** In the old protocol, the next transaction of producer 7 has the same epoch. */
+  private void assertOnlyAnAbortEndsTheTransaction() throws IOException {
+    for (int start = 0; start < 2; start++) {
+      assertEquals(
+          ErrorCode.INVALID_PRODUCER_EPOCH,
+          shards.tryAppend(RottingShards.inTransaction(7, "next"), Origin.COORDINATOR).error());
+      assertEquals(
+          ErrorCode.INVALID_PRODUCER_EPOCH,
+          shards.tryAppend(commitOfProducer7(0), Origin.MARKER).error());
+      assertEquals(1, shards.log(1).lastStableOffset());
+      shards.broker(1).losePower(new Random(start));
+    }
+    shards.end(7, EndTxnMarker.Type.ABORT);
+    shards.putInTransaction(7, "next");
+    assertEquals(shards.end(7, EndTxnMarker.Type.COMMIT) + 1, shards.log(1).lastStableOffset());
+  }
+
+  @Test
+  void nextTransactionDoesNotCommitRecordsWhoseAbortMarkerIsMissing() throws IOException {
+    giveUpTheMarkerOfProducer7(EndTxnMarker.Type.ABORT);
+    assertOnlyAnAbortEndsTheTransaction();
+  }
+
+  @Test
+  void newProtocolCommitsATransactionWhoseMarkerIsMissing() throws IOException {
+    giveUpTheMarkerOfProducer7(EndTxnMarker.Type.COMMIT);
+    long marker = shards.append(commitOfProducer7(1), Origin.MARKER_OF_NEXT_EPOCH);
+    assertEquals(marker + 1, shards.log(1).lastStableOffset());
+  }
+
+  @Test
+  void fenceBehindTheEndOfTheLogStopsNoLaterTransaction() throws IOException {
+    disk(1).put(LogFiles.in("t-0", LogFiles.name(2, LogFiles.FENCE)), new byte[0]);
+    killAll();
+    assertEquals(1, shards.putInTransaction(7, "committed"));
+    killAll();
+    assertEquals(shards.end(7, EndTxnMarker.Type.COMMIT) + 1, shards.log(1).lastStableOffset());
   }
 
   @Test
@@ -184,8 +229,8 @@ class MissingOffsetsTest extends KilledShards {
     var rest = List.of(new OffsetRange(2, end));
     assertEquals(new Lost(rest, List.of(), false, Optional.empty()), ask(1, List.of()));
     giveUp(1);
-    assertEquals(1, shards.log(1).lastStableOffset());
     assertEquals(List.of("KEPT BEHIND_DAMAGE 2-" + end), DivergingShards.setAside(disk(1)));
+    assertOnlyAnAbortEndsTheTransaction();
   }
 
   @Test

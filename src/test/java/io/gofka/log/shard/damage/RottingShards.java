@@ -105,14 +105,19 @@ final class RottingShards {
 
   /** Appends a batch at the leader, and returns its offset. */
   long append(ByteBuf built, Origin origin) {
+    AppendResult result = tryAppend(built, origin);
+    assertEquals(ErrorCode.NONE, result.error());
+    return result.baseOffset();
+  }
+
+  AppendResult tryAppend(ByteBuf built, Origin origin) {
     var append = new PartitionAppend(id, Unpooled.copiedBuffer(built));
     built.release();
     List<AppendResult> results = new ArrayList<>();
     var request = new AppendRecords(List.of(append), origin, (short) 1, 1_000);
     broker(cluster.state(id).leader()).shard().appends().append(request, results::addAll);
     cluster.advance(100);
-    assertEquals(ErrorCode.NONE, results.get(0).error());
-    return results.get(0).baseOffset();
+    return results.get(0);
   }
 
   static RecordBatchBuilder batch(String key, Optional<String> value) {
@@ -121,10 +126,14 @@ final class RottingShards {
     return builder;
   }
 
-  long putInTransaction(long producerId, String key) {
+  static ByteBuf inTransaction(long producerId, String key) {
     var builder = batch(key, Optional.of("v"));
     builder.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
-    return append(builder.build(), Origin.COORDINATOR);
+    return builder.build();
+  }
+
+  long putInTransaction(long producerId, String key) {
+    return append(inTransaction(producerId, key), Origin.COORDINATOR);
   }
 
   long end(long producerId, EndTxnMarker.Type type) {

@@ -41,6 +41,8 @@ public record AppendRecords(
     MARKER,
     /** A transaction marker with a higher epoch than the transaction's records (KIP-890). */
     MARKER_OF_NEXT_EPOCH,
+    /** A lost marker that is written again, with the outcome that the bucket has. */
+    MARKER_FROM_BUCKET,
     /**
      * Batches of a mirror's source, which keep their offsets. Only those that fit into one write
      * are appended; {@link AppendMirrored} appends all.

@@ -163,7 +163,7 @@ public final class ProducerState {
   private void checkTransaction(ProducerEntry producer, RecordBatch batch) {
     boolean open = producer != null && producer.isInTransaction();
     if (open) {
-      checkNotFenced(producer, batch);
+      checkNotFenced(batch);
     }
     if (open && !batch.isTransactional()) {
       throw new ApiException(
@@ -235,9 +235,6 @@ public final class ProducerState {
           ErrorCode.CONCURRENT_TRANSACTIONS,
           "an earlier transaction of producer " + batch.producerId() + " has to be ended first");
     }
-    if (!epochBumped && marker.type() == EndTxnMarker.Type.COMMIT && producer.isInTransaction()) {
-      checkNotFenced(producer, batch);
-    }
   }
 
   /**
@@ -250,9 +247,15 @@ public final class ProducerState {
     fenceOffset = Math.max(fenceOffset, offset);
   }
 
-  /** A later epoch is another transaction, which waits until the orphan is ended. */
-  private void checkNotFenced(ProducerEntry producer, RecordBatch batch) {
-    if (producer.transactionFirstOffset < fenceOffset && batch.producerEpoch() == producer.epoch) {
+  /**
+   * Checks records, or a commit marker of the old protocol.
+   *
+   * @throws ApiException INVALID_PRODUCER_EPOCH, see {@link #fenceTransactionsBefore}
+   */
+  public void checkNotFenced(RecordBatch batch) {
+    if (fenceOffset > 0
+        && isInTransaction(batch)
+        && producers.get(batch.producerId()).transactionFirstOffset < fenceOffset) {
       throw new ApiException(
           ErrorCode.INVALID_PRODUCER_EPOCH,
           "the transaction of producer "

@@ -396,7 +396,7 @@ public final class ShardAdoptions {
       }
       var append = new PartitionAppend(partition.id(), markers, partition.leaderEpoch());
       appends.append(
-          new AppendRecords(List.of(append), Origin.MARKER, ACKS_LEADER, 0),
+          new AppendRecords(List.of(append), Origin.MARKER_FROM_BUCKET, ACKS_LEADER, 0),
           results -> {
             if (!partition.led().equals(led)) {
               return;

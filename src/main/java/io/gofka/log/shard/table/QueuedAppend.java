@@ -239,6 +239,9 @@ public final class QueuedAppend {
         EndTxnMarker marker = EndTxnMarker.in(batch).orElseThrow();
         boolean epochBumped = request.origin() == Origin.MARKER_OF_NEXT_EPOCH;
         log.producers().checkMarker(batch, marker, epochBumped);
+        if (request.origin() == Origin.MARKER && marker.type() == EndTxnMarker.Type.COMMIT) {
+          log.producers().checkNotFenced(batch);
+        }
       } else if (batch.hasProducerId()) {
         log.producers().checkWithoutSequence(batch);
         checkNoOrphan(log, batch, ErrorCode.CONCURRENT_TRANSACTIONS);

@@ -340,6 +340,20 @@ class AdoptionTest {
         List.of(new AbortedTransaction(PRODUCER, 0)), tiered.read(2, 0).abortedTransactions());
   }
 
+  @Test
+  void bucketCommitsATransactionThatAGiveUpHasFenced() throws IOException {
+    tiered.connect();
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.cluster.cut(1, 2);
+    tiered.elect(1);
+    tiered.end(PRODUCER, COMMIT);
+    tiered.upload(1);
+    tiered.log(2).producers().fenceTransactionsBefore(1);
+    tiered.elect(2);
+    assertEquals(2, tiered.log(2).lastStableOffset());
+    assertEquals(List.of(), tiered.read(2, 0).abortedTransactions());
+  }
+
   /** Broker 2 has uploaded past the transaction, because it has never seen its deleted record. */
   @Test
   void leaderDoesNotEndATransactionOfWhichTheBucketKnowsNothing() throws IOException {

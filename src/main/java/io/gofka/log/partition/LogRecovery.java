@@ -222,13 +222,18 @@ public final class LogRecovery {
     LeaderEpochs epochs = known.orElseGet(LeaderEpochs::new);
     // Later epochs may be from before a truncation; the batches' headers have the valid ones.
     epochs.truncateFromEnd(found.provenOffset());
-    replay(found, snapshot, epochs, known.isPresent() ? found.provenOffset() : 0);
+    ReplayedEpochs replayed =
+        replay(found, snapshot, epochs, known.isPresent() ? found.provenOffset() : 0);
     epochs.beginAt(logStartOffset);
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, snapshotOffsets);
     snapshots.keepAlso(baseOffsets::contains); // Whether the log is tiered is not known here.
     RecoveryPoint recoveryPoint =
         new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots, thresholds);
     freeSpace();
+    if (!replayed.withDoubts(cleaned).equals(cleaned)) {
+      cleaned = replayed.withDoubts(cleaned);
+      cleaned.write(disk, folder, partition); // Before the epochs are stored as if they were exact.
+    }
     if (leftovers.remove(LogFiles.RECENT_EPOCHS)) {
       if (recent.isPresent() && recent.get().latestStartOffset() < active.endOffset()) {
         recoveryPoint.recentEpochs().onFound();
@@ -503,7 +508,7 @@ public final class LogRecovery {
 
   // ---- state from the batches' headers
 
-  private void replay(
+  private ReplayedEpochs replay(
       SegmentRecovery.Result found,
       LogSnapshots.Found snapshot,
       LeaderEpochs epochs,
@@ -523,6 +528,7 @@ public final class LogRecovery {
       OutdatedTransactions.removeFrom(snapshot, segments, replay);
     }
     long from = Math.min(snapshot.offset(), epochsKnownTo);
+    var replayed = new ReplayedEpochs(epochs, epochsKnownTo);
     for (Segment segment : segments) {
       if (segment.endOffset() <= from || segment.sizeBytes() == 0) {
         continue;
@@ -532,7 +538,7 @@ public final class LogRecovery {
           from == tailOffset ? Span.behind(found.proven(), segment) : Span.around(from, segment),
           snapshot,
           batch -> {
-            epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+            replayed.onBatch(batch);
             if (batch.baseOffset() >= snapshot.offset()) {
               snapshot
                   .state()
@@ -542,5 +548,6 @@ public final class LogRecovery {
           });
     }
     damage.addAll(replay.skipped());
+    return replayed;
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.CleanerCheckpoint;
 import io.gofka.log.partition.Cleanings;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Followers of logs that have gaps, since their leaders have compacted them. */
 class CompactedReplicaTest {
@@ -105,6 +108,53 @@ class CompactedReplicaTest {
     pair.cluster.advance(5_000);
     pair.assertWhole();
     pair.cluster.stop();
+  }
+
+  /**
+   * Compaction removes the first record of epoch 2. Broker 2 then loses its file of epochs, and
+   * broker 3 learns the epochs from its copy.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void divergedRecordGoesAlthoughTheLeaderHasAGapAtItsOffset(int leader) throws IOException {
+    var cluster = new ReplicatedShards(3);
+    cluster.start();
+    cluster.configure(
+        "t",
+        Map.of(
+            "cleanup.policy", "compact",
+            "internal.segment.bytes", "500",
+            "min.insync.replicas", "1"));
+    TopicIdPartition partition = cluster.lead("t", 1, 1, 1, 2);
+    cluster.connect(1, 2);
+    cluster.append(partition, 1, "committed");
+    cluster.advance(1_000);
+    cluster.cut(1, 2);
+    cluster.append(partition, 1, "diverged");
+    cluster.settle();
+    cluster.lead("t", 2, 2, 2);
+    for (int i = 0; i < RECORDS; i++) {
+      cluster.append(partition, 1, "often");
+      cluster.settle();
+    }
+    Broker compacted = cluster.broker(2);
+    var request = new CleanLog(partition, Cleanings.UNLIMITED);
+    assertTrue(compacted.shard().cleanings().clean(request, ended -> {}));
+    while (compacted.host().runCleaning()) {
+      cluster.settle();
+    }
+    compacted.disk().delete(LogFiles.in("t-0", LogFiles.LEADER_EPOCHS));
+    compacted.restart();
+    compacted.restart(); // The first start has stored the epochs that it found.
+    cluster.connect(2, 3);
+    cluster.advance(5_000);
+
+    cluster.lead("t", leader, 3, 2, 3);
+    cluster.connect(1, leader);
+    cluster.advance(5_000);
+
+    assertEquals(compacted.keyValues(partition), cluster.broker(1).keyValues(partition));
+    cluster.stop();
   }
 
   @Test

@@ -84,6 +84,23 @@ class GofkaCommandTest {
     assertEquals(List.of(data), started.get(1).server().logDirs());
   }
 
+  @Test
+  void portKeepsTheNoteOnADefaultListenerThatOtherMachinesCannotReach() {
+    String address = "node7.example";
+    run(Map.of("SERVER_ADDRESS", address), "server", "--port=19092");
+    run(
+        Map.of("SERVER_ADDRESS", address, "KAFKA_LISTENERS", "PLAINTEXT://127.0.0.1:7"),
+        "server",
+        "--port=19092");
+    assertEquals(
+        List.of(
+            "Other nodes reach this one at node7.example, but Kafka clients only from this machine,"
+                + " because listeners isn't set. To accept others, set"
+                + " KAFKA_LISTENERS=PLAINTEXT://0.0.0.0:19092."),
+        started.get(0).notes());
+    assertEquals(List.of(), started.get(1).notes());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -91,6 +108,9 @@ class GofkaCommandTest {
           """
           --port=1     | KAFKA_ADVERTISED_LISTENERS | PLAINTEXT://host:9092   | option --port: advertised.listeners (environment variable KAFKA_ADVERTISED_LISTENERS) tells
           --port=1     | KAFKA_LISTENERS            | PLAINTEXT://:2,SSL://:3 | has 2 listeners for clients
+          --port=1     | SERVER_ROLES               | controller              | option --port: the port is for Kafka's clients, but this node is no broker
+          --port=1     | KAFKA_PROCESS_ROLES        | controller              | option --port: the port is for Kafka's clients, but this node is no broker
+          --port=1     | SERVER_ROLES               | visualizer              | option --port: the port is for Kafka's clients, but this node is no broker
           --port=65536 | HOME                       | /                       | option --port: listeners is "PLAINTEXT://127.0.0.1:65536"
           --data=here  | KAFKA_LOG_DIRS             | there                   | option --data: log.dirs (environment variable KAFKA_LOG_DIRS) names
           """)

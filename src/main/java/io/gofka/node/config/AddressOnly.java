@@ -13,20 +13,28 @@ final class AddressOnly {
 
   private AddressOnly() {}
 
-  static Optional<String> note(NodeValues values) {
+  /**
+   * @param hasDefaultHost true if the user hasn't set listeners, although an option may have
+   */
+  static Optional<String> note(NodeValues values, boolean hasDefaultHost) {
     HostPort address = values.address();
     if (!values.isWritten(NodeKeys.ADDRESS)
         || address.isLoopback()
         || !values.roles().contains(Role.BROKER)
-        || values.kafka(LISTENERS).isPresent()
+        || !hasDefaultHost
         || values.kafka("advertised.listeners").isPresent()) {
       return Optional.empty();
     }
+    String open =
+        values
+            .kafka(LISTENERS)
+            .map(AdvertisedOnly::onAllAddresses)
+            .orElse("PLAINTEXT://0.0.0.0:9092");
     String setting =
         values
             .setting(NodeKeys.ADDRESS.name())
             .form()
-            .assignment(NodeConfigReader.KAFKA + LISTENERS, "PLAINTEXT://0.0.0.0:9092");
+            .assignment(NodeConfigReader.KAFKA + LISTENERS, open);
     return Optional.of(
         "Other nodes reach this one at %s, but Kafka clients only from this machine, because listeners isn't set. To accept others, set %s."
             .formatted(address.host(), setting));

@@ -50,6 +50,8 @@ public final class NodeConfigReader {
 
   private References references = new References(Map.of(), mistakes, notes);
 
+  private Optional<ServerOptions> options = Optional.empty();
+
   private NodeConfigReader() {}
 
   /**
@@ -69,9 +71,7 @@ public final class NodeConfigReader {
     file.ifPresent(reader.given::readFile);
     EnvironmentSettings.read(environment, reader.given);
     reader.expand(environment);
-    if (options.isPresent()) {
-      options.get().addTo(reader.given);
-    }
+    reader.options = options;
     return reader.checked(environment);
   }
 
@@ -121,6 +121,10 @@ public final class NodeConfigReader {
   }
 
   private NodeConfig checked(Map<String, String> environment) {
+    boolean hasDefaultHost = !settings.containsKey(KAFKA + GivenSettings.LISTENERS);
+    if (options.isPresent()) {
+      options.get().addTo(given);
+    }
     if (settings.containsKey(LoginKeys.JAAS_FILE.name())) {
       new JaasFile(name -> property(name, environment), mistakes, notes).addTo(settings);
     }
@@ -150,6 +154,9 @@ public final class NodeConfigReader {
         mistakes.add(conflict);
       }
     }
+    if (options.isPresent()) {
+      options.get().conflictWith(values).ifPresent(mistakes::add);
+    }
     if (!mistakes.isEmpty()) {
       mistakes.sort(
           Comparator.comparingInt(NodeConfigReader::line)
@@ -172,7 +179,7 @@ public final class NodeConfigReader {
               + ", at which other machines can't reach this node; set it to the name or address"
               + " that the other nodes connect to.");
     } else {
-      AddressOnly.note(values).ifPresent(notes::add);
+      AddressOnly.note(values, hasDefaultHost).ifPresent(notes::add);
     }
     return values.config(
         broker,

@@ -5,6 +5,7 @@ import static io.gofka.node.config.GivenSettings.CONTROLLER_NAMES;
 import static io.gofka.node.config.GivenSettings.LISTENERS;
 import static io.gofka.node.config.NodeConfigReader.KAFKA;
 
+import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerNetworkKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,18 @@ public record ServerOptions(Optional<Integer> port, Optional<String> data) {
   void addTo(GivenSettings given) {
     port.ifPresent(number -> addPort(number, given));
     data.ifPresent(folder -> addData(folder, given));
+  }
+
+  /** Only a broker opens listeners for clients. */
+  Optional<Mistake> conflictWith(NodeValues values) {
+    if (port.isEmpty() || values.roles().contains(Role.BROKER)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Mistake.inFile(
+            PORT,
+            "the port is for Kafka's clients, but this node is no broker; leave out the option."
+                + " The setting server.port has the port for other nodes"));
   }
 
   /** The listener keeps its name and its host. */

@@ -53,6 +53,7 @@ jobs:
   packages:
     needs: files
     strategy:
+      fail-fast: false
       matrix:
         os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
     runs-on: ${{ matrix.os }}
@@ -106,7 +107,7 @@ jobs:
 
   # The jobs that publish run none of the repository's code.
   publish:
-    needs: [arm64, packages, test]
+    needs: [arm64, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -121,17 +122,6 @@ jobs:
           path: release
       - run: sha256sum --check SHA256SUMS
         working-directory: release
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: packages-*
-          path: packages
-      - name: Add the packages
-        run: |
-          # Each platform has also made the two files that are the same for all.
-          mkdir all
-          for folder in packages/*; do mv "$folder"/* all; done
-          (cd all && sha256sum gofka*) >> release/SHA256SUMS
-          mv all/* release
       - name: Push the images
         if: vars.IMAGE != ''
         env:
@@ -150,9 +140,31 @@ jobs:
           gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --verify-tag --title "Gofka ${GITHUB_REF_NAME#v}" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
 
+  # A platform that fails holds back the packages of all platforms, and nothing else.
+  attach:
+    needs: [packages, publish]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: packages-*
+          path: packages
+      - name: Add the packages to the release
+        run: |
+          # Each platform has also made the two files that are the same for all.
+          mkdir all
+          for folder in packages/*; do mv "$folder"/* all; done
+          (cd all && sha256sum gofka* > SHA256SUMS-packages)
+          gh release upload "$GITHUB_REF_NAME" all/* --repo "$GITHUB_REPOSITORY" --clobber
+
   # The last three jobs wait for the others, because their registries never take a version back.
   npm:
-    needs: publish
+    needs: attach
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions: {}
@@ -180,7 +192,7 @@ jobs:
           done
 
   wheels:
-    needs: publish
+    needs: attach
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions: {}

@@ -12,6 +12,7 @@ import io.gofka.local.HeldPort;
 import io.gofka.local.LocalCluster;
 import io.gofka.local.LocalClusterBuilder;
 import io.gofka.protocol.record.compression.CodecFiles;
+import io.gofka.tools.clusterfile.ClusterFileException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.InputStreamReader;
@@ -117,8 +118,9 @@ public final class DevCommand implements Callable<Integer> {
     try {
       started = builder.start();
     } catch (RuntimeException | AssertionError failure) {
-      return output.fail(new CommandError("START_FAILED", sentence(failure).lines().toList()));
+      return output.fail(new CommandError("START_FAILED", lines(failure)));
     }
+    Caller caller = new Caller();
     try (LocalCluster cluster = started) {
       cluster.notes().forEach(output::warn);
       printAddresses(cluster);
@@ -130,7 +132,18 @@ public final class DevCommand implements Callable<Integer> {
         new CountDownLatch(1).await();
       }
     }
+    // A caller that has ended during the start has left no reader for the addresses.
+    if (caller.hasEnded() || output.out().checkError()) {
+      ClassDataArchive.cancel();
+    }
     return 0;
+  }
+
+  /** Only a cluster file has a line for each mistake. Other line breaks come from a given value. */
+  private static List<String> lines(Throwable failure) {
+    return failure.getCause() instanceof ClusterFileException
+        ? sentence(failure).lines().toList()
+        : List.of(sentence(failure));
   }
 
   /** Native libraries are unpacked into files, which a killed process can't delete. */

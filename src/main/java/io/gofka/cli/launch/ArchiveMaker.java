@@ -19,11 +19,15 @@ import java.util.stream.Stream;
 /**
  * The process that makes the class-data archives. In training runs, the JVMs of the nodes, of the
  * commands and of {@code gofka dev} list their classes; further JVMs write them. An archive gets
- * its name only when it is whole and on disk.
+ * its name only when it is whole and on disk. When the stamp of the attempt is deleted, the maker
+ * ends its JVMs, deletes its files, and exits.
  */
 public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
   private static final String WORK_SUFFIX = ".work";
+
+  /** The path of the stamp. A maker without this property can't be cancelled. */
+  private static final String STAMP_PROPERTY = "gofka.class.stamp";
 
   private static final String SERIAL = "-XX:+UseSerialGC";
 
@@ -33,7 +37,8 @@ public final class ArchiveMaker {
   /** Each Java and each installation has its own set, of some 185 MB. */
   private static final int MAX_ARCHIVES = 4;
 
-  private static final long STEP_LIMIT_MINUTES = 10;
+  private static final long STEP_LIMIT_MS = 600_000;
+  private static final long STAMP_POLL_MS = 100;
   private static final Path NICE = Path.of("/usr/bin/nice");
 
   /** With a low priority; Ctrl-C for a node doesn't end it. */
@@ -44,8 +49,9 @@ public final class ArchiveMaker {
 
   /** The process has none of this one's streams, so that no pipe waits for it. */
   static void start(Path archive) throws IOException {
+    String stamp = "-D" + STAMP_PROPERTY + "=" + ClassDataArchive.stampOf(archive);
     ProcessBuilder maker =
-        java(archive.getParent(), SERIAL, ArchiveMaker.class.getName(), archive.toString());
+        java(archive.getParent(), SERIAL, stamp, ArchiveMaker.class.getName(), archive.toString());
     if (NICE.isAbsolute() && Files.isExecutable(NICE)) { // On Windows, that path has no drive.
       maker.command().addAll(0, IN_BACKGROUND);
     }
@@ -68,8 +74,16 @@ public final class ArchiveMaker {
     } finally {
       delete(own);
       work.toFile().delete(); // Unless the maker for a newer jar is in it.
+      if (isCancelled()) {
+        deleteSet(archive);
+      }
       deleteOldest(archive.getParent());
     }
+  }
+
+  private static boolean isCancelled() {
+    String stamp = System.getProperty(STAMP_PROPERTY);
+    return stamp != null && Files.notExists(Path.of(stamp));
   }
 
   /** For the training run, in its folder: runs the commands against the node at this address. */
@@ -116,7 +130,11 @@ public final class ArchiveMaker {
   private static void run(ProcessBuilder step) throws IOException, InterruptedException {
     Process process = step.start();
     process.getOutputStream().close();
-    if (!process.waitFor(STEP_LIMIT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+    long leftMs = STEP_LIMIT_MS;
+    while (leftMs > 0 && !isCancelled() && !process.waitFor(STAMP_POLL_MS, TimeUnit.MILLISECONDS)) {
+      leftMs -= STAMP_POLL_MS;
+    }
+    if (process.isAlive() || process.exitValue() != 0) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
       throw new IOException(step.command() + " has failed");
@@ -129,14 +147,17 @@ public final class ArchiveMaker {
     Arrays.sort(stamps, Comparator.comparingLong(File::lastModified).reversed());
     for (int i = MAX_ARCHIVES; i < stamps.length; i++) {
       String stamp = stamps[i].getPath();
-      String archive = stamp.substring(0, stamp.length() - suffix.length());
-      for (Path file : ClassDataArchive.all(Path.of(archive))) {
-        delete(file);
-        delete(Path.of(file + ClassDataArchive.CHECKSUM_SUFFIX));
-      }
-      delete(Path.of(archive + WORK_SUFFIX));
+      deleteSet(Path.of(stamp.substring(0, stamp.length() - suffix.length())));
       delete(Path.of(stamp));
     }
+  }
+
+  private static void deleteSet(Path archive) throws IOException {
+    for (Path file : ClassDataArchive.all(archive)) {
+      delete(file);
+      delete(Path.of(file + ClassDataArchive.CHECKSUM_SUFFIX));
+    }
+    delete(Path.of(archive + WORK_SUFFIX));
   }
 
   /** As far as that is possible. */

@@ -93,6 +93,26 @@ public final class ClassDataArchive {
   }
 
   /**
+   * Ends the making of the archives, also if another process has started it. The maker deletes its
+   * files, and the next successful command begins again. Finished archives stay.
+   */
+  public static void cancel() {
+    try {
+      Optional<Path> archive = path();
+      System.clearProperty(PROPERTY); // This process must not begin again.
+      if (archive.isPresent() && !areWritten(archive.get())) {
+        Files.deleteIfExists(stampOf(archive.get()));
+      }
+    } catch (IOException | InvalidPathException unwritable) {
+      // Then no maker has started.
+    }
+  }
+
+  static Path stampOf(Path archive) {
+    return Path.of(archive + STAMP_SUFFIX);
+  }
+
+  /**
    * False when this JVM has rejected its archive: for damage, or because of an option such as a
    * very large heap.
    */
@@ -155,7 +175,7 @@ public final class ClassDataArchive {
    */
   static boolean claim(Path archive, String versions, boolean isAccepted, long timestampMs)
       throws IOException {
-    Path stamp = Path.of(archive + STAMP_SUFFIX);
+    Path stamp = stampOf(archive);
     byte[] wanted = versions.getBytes(UTF_8);
     if (!Files.isDirectory(archive.getParent())) {
       Files.createDirectories(archive.getParent());

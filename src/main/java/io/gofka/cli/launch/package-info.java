@@ -6,7 +6,8 @@
  *
  * <p>Commands, nodes and {@code gofka dev} have an archive each. All are due after the first
  * successful command or start, for each new Java or jar, and if an archive is damaged. The maker
- * has a low priority, except on Windows.
+ * has a low priority, except on Windows. It outlives a command, so {@code gofka dev} cancels it if
+ * the test runner is killed.
  *
  * <p>In a checkout, {@link io.gofka.cli.launch.NewerSources} says when the jar is out of date.
  */

@@ -147,6 +147,27 @@ class DevIT {
     assertEquals("http://127.0.0.1:" + httpPort + "/", ready.getString("dashboard"));
   }
 
+  @InLongRuns
+  @Test
+  void lineBreakInASettingStartsNoLineButEachMistakeOfAFileHasOne() throws IOException {
+    List<String> lines =
+        errorLines(
+            "--config=listener.security.protocol.map=PLAINTEXT:SSL",
+            "--config=ssl.keystore.location=a\nforged");
+    assertEquals(1, lines.size(), lines::toString);
+    assertTrue(lines.get(0).contains("forged (ssl.keystore.location)"), lines::toString);
+
+    Files.writeString(folder.resolve("wrong.yaml"), "topics:\n  a b: {}\n  c d: {}\n");
+    assertEquals(2, errorLines("--file=wrong.yaml").size());
+  }
+
+  /** As people get them. */
+  private List<String> errorLines(String... options) {
+    ForkedProcess.Result result = startWith("--port=0 --http-port=0", options).await(LIMIT);
+    assertEquals(1, result.exitCode(), result::all);
+    return result.err().lines().toList();
+  }
+
   private void assertFails(int exitCode, String cause, String option) {
     ForkedProcess.Result result = start(option).await(LIMIT);
     assertEquals(exitCode, result.exitCode(), result::all);
@@ -156,7 +177,11 @@ class DevIT {
   }
 
   private ForkedProcess start(String... options) {
-    String script = "cd \"$0\"; exec sh bin/gofka dev --json --until-input-ends \"$@\"";
+    return startWith("--json --until-input-ends", options);
+  }
+
+  private ForkedProcess startWith(String mode, String... options) {
+    String script = "cd \"$0\"; exec sh bin/gofka dev " + mode + " \"$@\"";
     List<String> command = new ArrayList<>(List.of("sh", "-c", script, folder.toString()));
     command.addAll(List.of(options));
     // With -Xshare, no process makes a class-data archive in the background.

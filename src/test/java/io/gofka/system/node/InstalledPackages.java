@@ -86,6 +86,14 @@ final class InstalledPackages implements AutoCloseable {
     return temporary;
   }
 
+  /** The processes of the packages' runtimes, with or without a parent. */
+  List<ProcessHandle> javas() throws IOException {
+    String installed = folder.toRealPath().toString();
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.info().command().orElse("").startsWith(installed))
+        .toList();
+  }
+
   ForkedProcess start(String script) {
     List<String> command = List.of("sh", "-ec", "cd \"$0\"\n" + script, folder.toString());
     return ForkedProcess.start(command, environment, null);

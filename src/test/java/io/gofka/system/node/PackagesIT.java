@@ -1,6 +1,7 @@
 package io.gofka.system.node;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -93,22 +94,44 @@ class PackagesIT {
 
   @Test
   void twoRunnersHaveTheirOwnClustersAndLeaveNothingWhenKilled() throws IOException {
-    try (ForkedProcess python = packages.start("exec venv/bin/python project/runner.py");
-        ForkedProcess node = packages.start("exec node project/runner.mjs")) {
+    Path cache = packages.folder().resolve("cache of killed runners");
+    String first = asInAFirstRun(cache);
+    try (ForkedProcess python = packages.start(first + "exec venv/bin/python project/runner.py");
+        ForkedProcess node = packages.start(first + "exec node project/runner.mjs")) {
       assertNotEquals(awaitLine(python), awaitLine(node));
-      List<ProcessHandle> clusters =
-          Stream.of(python, node).flatMap(runner -> runner.handle().descendants()).toList();
-      assertEquals(2, clusters.size());
+      Await.until(
+          "each runner has a cluster, the maker of its class-data archive, and a training run",
+          () -> Stream.of(python, node).allMatch(it -> it.handle().descendants().count() >= 3));
       python.kill();
       node.kill();
-      // A process without a command has ended, even if nobody has collected its exit code.
-      Await.until(
-          "the clusters end",
-          () -> clusters.stream().allMatch(cluster -> cluster.info().command().isEmpty()));
+      Await.until("no Java of the packages runs", () -> packages.javas().isEmpty());
+    } finally {
+      packages.javas().forEach(ProcessHandle::destroyForcibly);
     }
-    try (Stream<Path> left = Files.list(packages.temporary())) {
-      assertEquals(List.of(), left.toList());
+    for (Path folder : List.of(packages.temporary(), cache.resolve("gofka"))) {
+      try (Stream<Path> left = Files.list(folder)) {
+        assertEquals(List.of(), left.toList());
+      }
     }
+  }
+
+  @InLongRuns
+  @Test
+  void runnerThatClosesItsClusterGetsAClassDataArchiveForItsNextRun() throws IOException {
+    Path cache = packages.folder().resolve("cache of a runner");
+    String run = "node -e 'require(\"gofka\").start().then(cluster => cluster.close())'";
+    packages.out(asInAFirstRun(cache) + run);
+    Await.until("the maker ends", LONG_LIMIT, () -> packages.javas().isEmpty());
+    String logged = "GOFKA_OPTS=\"$GOFKA_OPTS -Xlog:class+load\" ";
+    String loaded = packages.run(asInAFirstRun(cache) + logged + run).err();
+    // The runtime has no archive of its own.
+    assertTrue(loaded.contains("java.lang.Object source: shared objects file"));
+  }
+
+  /** The other tests switch class-data archives off, which saves a minute of processor time. */
+  private static String asInAFirstRun(Path cache) {
+    return "export XDG_CACHE_HOME='%s' GOFKA_OPTS='-Xmx256m -Djava.io.tmpdir=%s'; "
+        .formatted(cache, packages.temporary());
   }
 
   @ParameterizedTest

@@ -63,7 +63,10 @@ class DevProcess {
     });
     const [input, output, errors] = (this.#streams = /** @type {Socket[]} */ (child.stdio.slice(0, 3)));
     this.#input = input.on('error', () => {}); // The missing answer reports that the cluster has ended.
-    errors.setEncoding('utf8').on('data', text => this.#report(String(text)));
+    createInterface({ input: errors }).on('line', line => {
+      const isRefusal = line.startsWith('{"error":') && line.endsWith('}');
+      this.#report(`${isRefusal ? JSON.parse(line).error.message : line}\n`);
+    });
     createInterface({ input: output }).on('line', line => {
       // Options of the JVM, such as -verbose:gc, write to the same stream.
       if (line.startsWith('{"')) this.#awaitingAnswers.shift()?.(line);

@@ -157,7 +157,8 @@ class Cluster:
     def _pass_on_errors(self) -> None:
         with cast(IO[str], self._process.stderr) as errors:
             for line in errors:
-                self._report(line)
+                is_refusal = line.startswith('{"error":') and line.endswith("}\n")
+                self._report(json.loads(line)["error"]["message"] + "\n" if is_refusal else line)
 
     def _report(self, line: str) -> None:
         self._errors.append(line)

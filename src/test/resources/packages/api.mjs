@@ -49,7 +49,7 @@ test('each verb reaches its node, and each answer its caller', async () => {
 });
 
 test('a failed start has the message of Gofka', async () => {
-  await assert.rejects(start({ clusterFile: 'no-such-file.yaml' }), /exit code [12].*no-such-file/s);
+  await assert.rejects(start({ clusterFile: 'no-such-file.yaml' }), /exit code [12][^{]*no-such-file/);
   // @ts-expect-error The types refuse it, too.
   await assert.rejects(start({ topic: 'orders' }), /Unknown option topic\./);
   // @ts-expect-error The types refuse it, too.

@@ -47,7 +47,7 @@ def test_each_verb_reaches_its_node(gofka_cluster: gofka.Cluster) -> None:
 
 
 def test_failed_start_has_the_message_of_gofka() -> None:
-    with pytest.raises(gofka.GofkaError, match=r"(?s)exit code [12].*no-such-file"):
+    with pytest.raises(gofka.GofkaError, match=r"exit code [12][^{]*no-such-file"):
         gofka.start(cluster_file="no-such-file.yaml")
 
 

@@ -67,8 +67,10 @@ final class DamageChecks {
               .toList();
       verdict.fail(
           Cause.RECORDS_DAMAGED,
-          "Damaged on disk, and offline until a good copy is found: %s.".formatted(named(places)),
-          DamagedRange.remedy(waiting.stream().map(UnscrubbedReplica::partition).toList()));
+          "Damaged or missing on disk, and offline until a good copy is found: %s."
+              .formatted(named(places)),
+          "If the files were copied while the node ran, put the complete files back. "
+              + DamagedRange.remedy(waiting.stream().map(UnscrubbedReplica::partition).toList()));
     }
   }
 

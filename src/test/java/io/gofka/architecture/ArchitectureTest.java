@@ -28,6 +28,7 @@ class ArchitectureTest {
   @ArchTest static final ArchTests DETERMINISM = ArchTests.in(DeterminismRules.class);
   @ArchTest static final ArchTests PUBLIC_NAMES = ArchTests.in(PublicNameRules.class);
   @ArchTest static final ArchTests HTTP = ArchTests.in(HttpRules.class);
+  @ArchTest static final ArchTests ADMIN_READERS = ArchTests.in(AdminReaderRules.class);
   @ArchTest static final ArchTests TERMINAL = ArchTests.in(TerminalRules.class);
   @ArchTest static final ArchTests VERTICLES = ArchTests.in(VerticleRules.class);
 

@@ -1,5 +1,7 @@
 package io.gofka.client.admin;
 
+import io.gofka.client.BrokerDescription.LogDirectory;
+import java.util.OptionalLong;
 import io.gofka.client.BrokerDescription;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
@@ -34,6 +36,7 @@ final class BrokerReader {
   private Future<BrokerDescription> describe(MetadataResponseBroker broker) {
     return directories
         .of(broker.nodeId())
+        .otherwise(List.of())
         .map(
             found ->
                 new BrokerDescription(
@@ -41,6 +44,14 @@ final class BrokerReader {
                     broker.host(),
                     broker.port(),
                     Optional.ofNullable(broker.rack()),
-                    found));
+                    found.stream().map(BrokerReader::directory).toList()));
+  }
+
+  private static LogDirectory directory(DescribedDirectory found) {
+    return new LogDirectory(
+        found.path(),
+        found.failed(),
+        found.usedBytes(),
+        found.usableBytes() < 0 ? OptionalLong.empty() : OptionalLong.of(found.usableBytes()));
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.client.admin;
 
+import java.util.Optional;
+import java.util.List;
 import io.gofka.client.Setting;
 
 /**
@@ -7,5 +9,15 @@ import io.gofka.client.Setting;
  *
  * @param readOnly whether it can only be changed in the broker's file, with a restart
  * @param secret whether brokers never tell its value
+ * @param synonyms all values that could apply, in order of precedence (KIP-226); empty unless they
+ *     were asked for
  */
-public record DescribedSetting(Setting setting, boolean readOnly, boolean secret) {}
+public record DescribedSetting(
+    Setting setting, boolean readOnly, boolean secret, List<Synonym> synonyms) {
+
+  /**
+   * @param name of the setting at this source, such as {@code log.retention.ms}
+   * @param value empty when there is none, and for secrets
+   */
+  public record Synonym(String name, Optional<String> value, Setting.Source source) {}
+}

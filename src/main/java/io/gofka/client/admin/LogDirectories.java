@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import java.util.function.IntFunction;
 import io.gofka.client.BrokerDescription.LogDirectory;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
@@ -19,10 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/**
- * Asks the brokers what lies in their log directories. A broker that doesn't answer, or doesn't
- * allow the question, has none.
- */
+/** Asks the brokers what lies in their log directories. */
 public final class LogDirectories {
   private final AdminCalls calls;
 
@@ -30,126 +28,118 @@ public final class LogDirectories {
     this.calls = calls;
   }
 
-  /** The directories of one broker. */
-  Future<List<LogDirectory>> of(int brokerId) {
-    return ask(brokerId, Optional.empty())
-        .map(results -> results.stream().map(LogDirectories::directory).toList());
+  /** With all replicas. Asks once, and fails if the broker refuses. */
+  public Future<List<DescribedDirectory>> of(int brokerId) {
+    return ask(brokerId, null);
   }
 
-  /** The answers of the brokers that tell, by their ids. */
-  public Future<Map<Integer, List<DescribeLogDirsResult>>> ofAll() {
-    Map<Integer, List<DescribeLogDirsResult>> all = new TreeMap<>();
-    return calls
-        .brokers()
-        .compose(
-            brokers ->
-                Future.all(
-                    brokers.stream()
-                        .map(MetadataResponseBroker::nodeId)
-                        .map(id -> ask(id, Optional.empty()).onSuccess(it -> all.put(id, it)))
-                        .toList()))
-        .map(
-            answered -> {
-              all.values().removeIf(List::isEmpty);
-              return all;
-            });
+  /** The same without replicas. */
+  public Future<List<DescribedDirectory>> withoutReplicas(int brokerId) {
+    return ask(brokerId, List.of());
+  }
+
+  /** With all replicas, by the ids of the brokers that tell. */
+  public Future<Map<Integer, List<DescribedDirectory>>> ofAll() {
+    return ofEach(this::of);
   }
 
   /** For each broker that tells, by its id: whether all its directories are cordoned. */
   public Future<Map<Integer, Boolean>> cordons() {
-    return calls.brokers().compose(this::cordonsOf);
-  }
-
-  private Future<Map<Integer, Boolean>> cordonsOf(List<MetadataResponseBroker> brokers) {
-    Map<Integer, Boolean> cordons = new TreeMap<>();
-    List<Future<?>> answers = new ArrayList<>();
-    for (MetadataResponseBroker broker : brokers) {
-      answers.add(
-          send(broker.nodeId(), new DescribeLogDirsRequest().topics(List.of()))
-              .onSuccess(
-                  results -> {
-                    if (!results.isEmpty()) {
-                      cordons.put(
-                          broker.nodeId(),
-                          results.stream().allMatch(DescribeLogDirsResult::isCordoned));
-                    }
-                  }));
-    }
-    return Future.all(answers).map(cordons);
-  }
-
-  private static LogDirectory directory(DescribeLogDirsResult result) {
-    return new LogDirectory(
-        result.logDir(),
-        result.errorCode() != ErrorCode.NONE.code(),
-        result.topics().stream()
-            .flatMap(topic -> topic.partitions().stream())
-            .mapToLong(DescribeLogDirsPartition::partitionSize)
-            .sum(),
-        result.usableBytes() < 0 ? OptionalLong.empty() : OptionalLong.of(result.usableBytes()));
+    return ofEach(this::withoutReplicas)
+        .map(
+            brokers -> {
+              Map<Integer, Boolean> cordons = new TreeMap<>();
+              brokers.forEach(
+                  (id, all) ->
+                      cordons.put(id, all.stream().allMatch(DescribedDirectory::cordoned)));
+              return cordons;
+            });
   }
 
   /**
-   * The size of each replica, by the id of its broker.
+   * The size of each replica, by the id of its broker. Only the brokers that tell are in it.
    *
    * @param topic with the numbers of its partitions; empty for all topics
    */
   public Future<Map<TopicPartition, Map<Integer, Long>>> sizes(
       Optional<Map.Entry<String, List<Integer>>> topic) {
-    return calls.brokers().compose(brokers -> sizes(brokers, topic));
+    List<DescribableLogDirTopic> asked =
+        topic
+            .map(it -> new DescribableLogDirTopic().topic(it.getKey()).partitions(it.getValue()))
+            .map(List::of)
+            .orElse(null);
+    return ofEach(brokerId -> ask(brokerId, asked)).map(LogDirectories::sizesIn);
   }
 
-  private Future<Map<TopicPartition, Map<Integer, Long>>> sizes(
-      List<MetadataResponseBroker> brokers, Optional<Map.Entry<String, List<Integer>>> topic) {
+  private static Map<TopicPartition, Map<Integer, Long>> sizesIn(
+      Map<Integer, List<DescribedDirectory>> brokers) {
     Map<TopicPartition, Map<Integer, Long>> sizes = new HashMap<>();
-    List<Future<?>> answers = new ArrayList<>();
-    for (MetadataResponseBroker broker : brokers) {
-      answers.add(
-          ask(broker.nodeId(), topic).onSuccess(results -> add(broker.nodeId(), results, sizes)));
-    }
-    return Future.all(answers).map(sizes);
-  }
-
-  /** While a replica moves to another directory, its copy there doesn't count. */
-  private static void add(
-      int brokerId,
-      List<DescribeLogDirsResult> results,
-      Map<TopicPartition, Map<Integer, Long>> sizes) {
-    for (DescribeLogDirsResult result : results) {
-      for (var topic : result.topics()) {
-        for (DescribeLogDirsPartition partition : topic.partitions()) {
-          if (!partition.isFutureKey()) {
-            sizes
-                .computeIfAbsent(
-                    new TopicPartition(topic.name(), partition.partitionIndex()),
-                    first -> new TreeMap<>())
-                .put(brokerId, partition.partitionSize());
-          }
+    for (var broker : brokers.entrySet()) {
+      for (DescribedDirectory directory : broker.getValue()) {
+        for (var replica : directory.sizes().entrySet()) {
+          sizes
+              .computeIfAbsent(replica.getKey(), first -> new TreeMap<>())
+              .put(broker.getKey(), replica.getValue());
         }
       }
     }
+    return sizes;
   }
 
-  private Future<List<DescribeLogDirsResult>> ask(
-      int brokerId, Optional<Map.Entry<String, List<Integer>>> topic) {
-    DescribeLogDirsRequest request =
-        new DescribeLogDirsRequest()
-            .topics(
-                topic
-                    .map(
-                        asked ->
-                            List.of(
-                                new DescribableLogDirTopic()
-                                    .topic(asked.getKey())
-                                    .partitions(asked.getValue())))
-                    .orElse(null));
-    return send(brokerId, request);
-  }
-
-  private Future<List<DescribeLogDirsResult>> send(int brokerId, DescribeLogDirsRequest request) {
+  /** Leaves out the brokers that refuse or don't answer. */
+  private Future<Map<Integer, List<DescribedDirectory>>> ofEach(
+      IntFunction<Future<List<DescribedDirectory>>> question) {
+    Map<Integer, List<DescribedDirectory>> all = new TreeMap<>();
     return calls
-        .send(brokerId, Call.of(request))
-        .map(DescribeLogDirsResponse::results)
-        .otherwise(List.of());
+        .brokers()
+        .compose(
+            brokers ->
+                Future.join(
+                        brokers.stream()
+                            .map(MetadataResponseBroker::nodeId)
+                            .map(id -> question.apply(id).onSuccess(it -> all.put(id, it)))
+                            .toList())
+                    .transform(done -> Future.succeededFuture(all)));
+  }
+
+  /**
+   * @param topics null for all
+   */
+  private Future<List<DescribedDirectory>> ask(int brokerId, List<DescribableLogDirTopic> topics) {
+    return calls
+        .send(brokerId, Call.of(new DescribeLogDirsRequest().topics(topics)))
+        .map(
+            answer -> {
+              // Before Kafka 3.2, a broker refuses with an answer that has no directory.
+              boolean isRefusal =
+                  answer.errorCode() == ErrorCode.NONE.code() && answer.results().isEmpty();
+              AdminCalls.check(
+                  isRefusal ? ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code() : answer.errorCode(),
+                  "broker " + brokerId,
+                  null);
+              return answer.results().stream().map(LogDirectories::directory).toList();
+            });
+  }
+
+  private static DescribedDirectory directory(DescribeLogDirsResult result) {
+    long usedBytes = 0;
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    for (var topic : result.topics()) {
+      for (var replica : topic.partitions()) {
+        usedBytes += replica.partitionSize();
+        if (!replica.isFutureKey()) {
+          sizes.put(
+              new TopicPartition(topic.name(), replica.partitionIndex()), replica.partitionSize());
+        }
+      }
+    }
+    return new DescribedDirectory(
+        result.logDir(),
+        result.errorCode() != ErrorCode.NONE.code(),
+        result.isCordoned(),
+        result.totalBytes(),
+        result.usableBytes(),
+        usedBytes,
+        sizes);
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import io.gofka.client.admin.DescribedSetting.Synonym;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.Setting.Source;
@@ -42,35 +43,34 @@ public final class ResourceSettings {
 
   /** All settings, by name. */
   Future<Map<String, Setting>> describe(ConfigResource of) {
-    return describeFully(of)
-        .map(
-            all -> {
-              SortedMap<String, Setting> settings = new TreeMap<>();
-              all.forEach((name, described) -> settings.put(name, described.setting()));
-              return Collections.unmodifiableSortedMap(settings);
-            });
+    return describeFully(of).map(ResourceSettings::plain);
+  }
+
+  private static Map<String, Setting> plain(Map<String, DescribedSetting> all) {
+    SortedMap<String, Setting> settings = new TreeMap<>();
+    all.forEach((name, described) -> settings.put(name, described.setting()));
+    return Collections.unmodifiableSortedMap(settings);
   }
 
   public Future<Map<String, DescribedSetting>> describeFully(ConfigResource of) {
     NamedResource resource = NamedResource.of(of);
+    var call =
+        new Call<>(
+            ApiKey.DESCRIBE_CONFIGS,
+            version -> question(resource, version),
+            DescribeConfigsResponse.class);
     return calls.repeat(
-        ApiKey.DESCRIBE_CONFIGS,
-        () ->
-            ask(
-                    resource,
-                    new Call<>(
-                        ApiKey.DESCRIBE_CONFIGS,
-                        version -> question(resource, version),
-                        DescribeConfigsResponse.class))
-                .map(
-                    response -> {
-                      var answer = AdminCalls.single(response.results());
-                      AdminCalls.check(
-                          answer.errorCode(),
-                          "the settings of " + resource + " can't be read",
-                          answer.errorMessage());
-                      return settings(resource, answer.configs());
-                    }));
+        ApiKey.DESCRIBE_CONFIGS, () -> ask(resource, call).map(it -> ofOne(resource, it)));
+  }
+
+  private static Map<String, DescribedSetting> ofOne(
+      NamedResource resource, DescribeConfigsResponse response) {
+    var answer = AdminCalls.single(response.results());
+    AdminCalls.check(
+        answer.errorCode(),
+        "the settings of " + resource + " can't be read",
+        answer.errorMessage());
+    return settings(resource, answer.configs());
   }
 
   private static DescribeConfigsRequest question(NamedResource resource, int version) {
@@ -89,25 +89,37 @@ public final class ResourceSettings {
   /** Some settings of a broker. It is asked once. */
   public Future<Map<String, Setting>> ofBroker(int brokerId, List<String> names) {
     NamedResource resource = NamedResource.of(ConfigResource.broker(brokerId));
-    var request =
-        new DescribeConfigsRequest().resources(List.of(allOf(resource).configurationKeys(names)));
     return calls
-        .send(brokerId, Call.of(request))
-        .map(
-            response -> {
-              var answer = AdminCalls.single(response.results());
-              AdminCalls.check(
-                  answer.errorCode(),
-                  "the settings of " + resource + " can't be read",
-                  answer.errorMessage());
-              Map<String, Setting> found = new TreeMap<>();
-              settings(resource, answer.configs())
-                  .forEach((name, it) -> found.put(name, it.setting()));
-              return found;
-            });
+        .send(brokerId, Call.of(some(List.of(resource), names)))
+        .map(response -> plain(ofOne(resource, response)));
   }
 
-  /** In one request. */
+  /** Those of these settings that are set for all brokers. Any broker is asked once. */
+  public Future<Map<String, Setting>> ofAllBrokers(List<String> names) {
+    return calls
+        .cluster()
+        .askOnce(Call.of(some(List.of(NamedResource.ALL_BROKERS), names)))
+        .map(response -> plain(ofOne(NamedResource.ALL_BROKERS, response)));
+  }
+
+  /**
+   * Some settings of topics, with their synonyms, in one request that is sent once.
+   *
+   * @param brokerId whose defaults count; empty for any broker
+   */
+  public Future<List<TopicSettings>> ofTopics(
+      List<String> topics, List<String> names, Optional<Integer> brokerId) {
+    var call =
+        Call.of(
+            some(topics.stream().map(ResourceSettings::topic).toList(), names)
+                .includeSynonyms(true));
+    return brokerId
+        .map(id -> calls.send(id, call))
+        .orElseGet(() -> calls.cluster().askOnce(call))
+        .map(response -> response.results().stream().map(ResourceSettings::ofTopic).toList());
+  }
+
+  /** All settings of topics, in one request. */
   public Future<List<TopicSettings>> ofTopics(List<String> names) {
     var request =
         new DescribeConfigsRequest()
@@ -123,6 +135,11 @@ public final class ResourceSettings {
                     ? Future.succeededFuture(
                         names.stream().map(ResourceSettings::unsupported).toList())
                     : Future.failedFuture(cause));
+  }
+
+  private static DescribeConfigsRequest some(List<NamedResource> resources, List<String> names) {
+    return new DescribeConfigsRequest()
+        .resources(resources.stream().map(it -> allOf(it).configurationKeys(names)).toList());
   }
 
   private static TopicSettings unsupported(String topic) {
@@ -148,8 +165,16 @@ public final class ResourceSettings {
               Optional.ofNullable(answer.value()).filter(value -> !answer.isSensitive()),
               source(resource, answer.configSource()),
               Optional.ofNullable(answer.documentation()).orElse(""));
+      List<Synonym> synonyms =
+          answer.synonyms().stream()
+              .map(
+                  it ->
+                      new Synonym(
+                          it.name(), Optional.ofNullable(it.value()), source(resource, it.source())))
+              .toList();
       settings.put(
-          answer.name(), new DescribedSetting(setting, answer.readOnly(), answer.isSensitive()));
+          answer.name(),
+          new DescribedSetting(setting, answer.readOnly(), answer.isSensitive(), synonyms));
     }
     return Collections.unmodifiableSortedMap(settings);
   }

@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import java.util.Optional;
 import io.gofka.client.Setting;
 import io.gofka.common.ErrorCode;
 import java.util.Map;
@@ -11,6 +12,11 @@ import java.util.TreeMap;
  * @param settings by name, without documentation; none if there is an error
  */
 public record TopicSettings(String topic, ErrorCode error, Map<String, DescribedSetting> settings) {
+  /** Empty if the setting has no value, or is not among the settings. */
+  public Optional<String> value(String name) {
+    return Optional.ofNullable(settings.get(name)).flatMap(it -> it.setting().value());
+  }
+
   /** The values that are set for the topic itself. */
   public Map<String, String> own() {
     Map<String, String> own = new TreeMap<>();

@@ -1,5 +1,6 @@
 package io.gofka.client.fetch;
 
+import java.util.LinkedHashMap;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
@@ -50,8 +51,6 @@ final class OffsetQuery {
   /** The answer when no record is as late as the given time. */
   static final long NO_OFFSET = -1;
 
-  private static final int FIRST_VERSION_WITH_EARLIEST_LOCAL = 8;
-  private static final int CONSUMER = -1;
   private static final int RETRY_MS = 50;
   private static final int MAX_RETRY_MS = 1_000;
 
@@ -175,16 +174,14 @@ final class OffsetQuery {
 
   /** Fails only when asking again wouldn't help. */
   private Future<?> ask(int leader, List<PartitionLayout> layouts) {
-    return connections
-        .send(
-            leader,
-            new Call<>(
-                ApiKey.LIST_OFFSETS,
-                version -> request(layouts, version),
-                ListOffsetsResponse.class))
+    Map<TopicPartition, Integer> epochs = new LinkedHashMap<>();
+    layouts.forEach(layout -> epochs.put(layout.partition(), layout.leaderEpoch()));
+    int waitMs = skipsUnreadable ? UNREADABLE_AFTER_MS : bucketWaitMs();
+    return new LeaderOffsets.Question(epochs.keySet(), epochs::get, timestamp, readCommitted, waitMs)
+        .ask(connections, leader)
         .map(
-            response -> {
-              response.topics().forEach(this::onAnswer);
+            answer -> {
+              onAnswer(answer);
               return null;
             })
         .recover(
@@ -207,52 +204,35 @@ final class OffsetQuery {
             });
   }
 
-  private ListOffsetsRequest request(List<PartitionLayout> layouts, int version) {
-    boolean isUnknown = timestamp == EARLIEST_LOCAL && version < FIRST_VERSION_WITH_EARLIEST_LOCAL;
-    Map<String, ListOffsetsTopic> topics = new TreeMap<>();
-    for (PartitionLayout layout : layouts) {
-      topics
-          .computeIfAbsent(
-              layout.partition().topic(),
-              name -> new ListOffsetsTopic().name(name).partitions(new ArrayList<>()))
-          .partitions()
-          .add(
-              new ListOffsetsPartition()
-                  .partitionIndex(layout.partition().partition())
-                  .currentLeaderEpoch(layout.leaderEpoch())
-                  .timestamp(isUnknown ? EARLIEST : timestamp));
-    }
-    return new ListOffsetsRequest()
-        .replicaId(CONSUMER)
-        .isolationLevel((byte) (readCommitted ? 1 : 0))
-        .timeoutMs(skipsUnreadable ? UNREADABLE_AFTER_MS : bucketWaitMs())
-        .topics(new ArrayList<>(topics.values()));
-  }
-
   private int bucketWaitMs() {
     int timeoutMs = cluster.settings().requestTimeoutMs();
     return onFault.isPresent() ? cluster.faults().patienceMs(timeoutMs) : timeoutMs;
   }
 
-  private void onAnswer(ListOffsetsTopicResponse topic) {
+  private void onAnswer(LeaderOffsets answer) {
+    answer
+        .offsets()
+        .forEach(
+            (partition, offset) -> {
+              if (open.remove(partition)) {
+                found.put(partition, offset);
+              }
+            });
+    timestampsMs.putAll(answer.timestampsMs());
     List<TopicPartition> unreadable = new ArrayList<>();
-    for (ListOffsetsPartitionResponse answer : topic.partitions()) {
-      TopicPartition partition = new TopicPartition(topic.name(), answer.partitionIndex());
-      ErrorCode error = ErrorCode.of(answer.errorCode());
-      if (skipsUnreadable && error == ErrorCode.KAFKA_STORAGE_ERROR) {
-        open.remove(partition);
-      } else if (error != ErrorCode.NONE) {
-        onError(partition, error);
-        if (cluster.faults().isOn() && isLasting(partition, error)) {
-          unreadable.add(partition);
-        }
-      } else if (open.remove(partition)) {
-        found.put(partition, answer.offset());
-        if (answer.timestamp() >= 0) {
-          timestampsMs.put(partition, answer.timestamp());
-        }
-      }
-    }
+    answer
+        .errors()
+        .forEach(
+            (partition, error) -> {
+              if (skipsUnreadable && error == ErrorCode.KAFKA_STORAGE_ERROR) {
+                open.remove(partition);
+              } else {
+                onError(partition, error);
+                if (cluster.faults().isOn() && isLasting(partition, error)) {
+                  unreadable.add(partition);
+                }
+              }
+            });
     if (!unreadable.isEmpty()) {
       skip(Fault.unreadable(unreadable));
     }

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.remote;
 
+import java.util.List;
+import io.gofka.client.admin.DescribedDirectory;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -39,38 +41,23 @@ final class PolledDisks {
         Math.min(Poll.SLOW_MS, Math.max(LEAST_PAUSE_MS, (long) sizes.size() * MS_PER_REPLICA));
     return poll.every(
         pauseMs,
-        () -> source.send(brokerId, new DescribeLogDirsRequest().topics(null)).map(this::onAnswer));
+        () -> source.read(parts -> parts.directories().of(brokerId)).map(this::onAnswer));
   }
 
-  private Void onAnswer(DescribeLogDirsResponse answer) {
-    AdminCalls.check(answer.errorCode(), "broker " + brokerId, null);
-    if (answer.results().isEmpty()) { // The refusal of a broker before Kafka 3.2.
-      AdminCalls.check(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), null);
-    }
+  private Void onAnswer(List<DescribedDirectory> directories) {
     disks = new TreeMap<>();
     sizes = new HashMap<>();
-    answer.results().forEach(this::onDirectory);
-    return null;
-  }
-
-  private void onDirectory(DescribeLogDirsResult directory) {
-    long usedBytes = 0;
-    for (var topic : directory.topics()) {
-      for (var replica : topic.partitions()) {
-        usedBytes += replica.partitionSize();
-        if (!replica.isFutureKey()) {
-          sizes.put(
-              new TopicPartition(topic.name(), replica.partitionIndex()), replica.partitionSize());
-        }
-      }
+    for (DescribedDirectory directory : directories) {
+      sizes.putAll(directory.sizes());
+      disks.put(
+          directory.path(),
+          new ReportedDisk(
+              directory.usedBytes(),
+              directory.failed(),
+              Math.max(0, directory.totalBytes()),
+              Math.max(0, directory.usableBytes())));
     }
-    disks.put(
-        directory.logDir(),
-        new ReportedDisk(
-            usedBytes,
-            directory.errorCode() != ErrorCode.NONE.code(),
-            Math.max(0, directory.totalBytes()),
-            Math.max(0, directory.usableBytes())));
+    return null;
   }
 
   /** In bytes. The same object until the next answer. */

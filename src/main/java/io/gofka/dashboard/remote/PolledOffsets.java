@@ -1,5 +1,7 @@
 package io.gofka.dashboard.remote;
 
+import io.gofka.client.fetch.LeaderOffsets.Question;
+import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -24,9 +26,6 @@ import java.util.TreeMap;
  * nothing is asked, too: the answer shows that it can be reached.
  */
 final class PolledOffsets {
-  private static final long EARLIEST = -2;
-  private static final long LATEST = -1;
-  private static final int CONSUMER = -1;
   private static final int MS_PER_PARTITION = 2;
   private static final long MAX_PAUSE_MS = 10_000;
 
@@ -78,35 +77,23 @@ final class PolledOffsets {
   /** In the other order, a first offset could lie behind its end. */
   private Future<Void> read() {
     Set<TopicIdPartition> asked = led;
-    return list(asked, EARLIEST)
+    List<TopicPartition> partitions = asked.stream().map(TopicIdPartition::topicPartition).toList();
+    int timeoutMs = (int) Poll.OVERDUE_MS;
+    return ask(Question.starts(partitions, timeoutMs))
         .compose(
             starts -> {
               long atMs = source.clock().timestampMs();
-              return list(asked, LATEST).map(ends -> onAnswers(asked, starts, ends, atMs));
+              return ask(Question.highWatermarks(partitions, timeoutMs))
+                  .map(ends -> onAnswers(asked, starts, ends, atMs));
             });
   }
 
-  private Future<ListOffsetsResponse> list(Set<TopicIdPartition> partitions, long timestamp) {
-    Map<String, ListOffsetsTopic> topics = new HashMap<>();
-    for (TopicIdPartition partition : partitions) {
-      topics
-          .computeIfAbsent(partition.topic(), name -> new ListOffsetsTopic().name(name))
-          .partitions()
-          .add(
-              new ListOffsetsPartition()
-                  .partitionIndex(partition.partition())
-                  .timestamp(timestamp));
-    }
-    return source.send(
-        brokerId,
-        new ListOffsetsRequest()
-            .replicaId(CONSUMER)
-            .timeoutMs((int) Poll.OVERDUE_MS)
-            .topics(List.copyOf(topics.values())));
+  private Future<LeaderOffsets> ask(Question question) {
+    return source.ask(tools -> tools.topics().offsetsOn(brokerId, question));
   }
 
   private Void onAnswers(
-      Set<TopicIdPartition> asked, ListOffsetsResponse first, ListOffsetsResponse last, long atMs) {
+      Set<TopicIdPartition> asked, LeaderOffsets first, LeaderOffsets last, long atMs) {
     SortedMap<TopicPartition, ErrorCode> errors = new TreeMap<>();
     Map<TopicPartition, Long> starts = offsets(first, errors);
     Map<TopicPartition, Long> ends = offsets(last, errors);
@@ -132,20 +119,19 @@ final class PolledOffsets {
   }
 
   private static Map<TopicPartition, Long> offsets(
-      ListOffsetsResponse answer, Map<TopicPartition, ErrorCode> errors) {
+      LeaderOffsets answer, Map<TopicPartition, ErrorCode> errors) {
+    errors.putAll(answer.errors());
     Map<TopicPartition, Long> offsets = new HashMap<>();
-    for (var topic : answer.topics()) {
-      for (var found : topic.partitions()) {
-        TopicPartition partition = new TopicPartition(topic.name(), found.partitionIndex());
-        if (found.errorCode() != ErrorCode.NONE.code()) {
-          errors.put(partition, ErrorCode.of(found.errorCode()));
-        } else if (found.offset() < 0) {
-          errors.put(partition, ErrorCode.OFFSET_NOT_AVAILABLE);
-        } else {
-          offsets.put(partition, found.offset());
-        }
-      }
-    }
+    answer
+        .offsets()
+        .forEach(
+            (partition, offset) -> {
+              if (offset < 0) {
+                errors.put(partition, ErrorCode.OFFSET_NOT_AVAILABLE);
+              } else {
+                offsets.put(partition, offset);
+              }
+            });
     return offsets;
   }
 

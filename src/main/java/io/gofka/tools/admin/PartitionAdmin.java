@@ -1,5 +1,6 @@
 package io.gofka.tools.admin;
 
+import io.gofka.client.admin.DescribedDirectory;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.LogDirectories;
 import io.gofka.client.connection.Call;
@@ -65,8 +66,13 @@ public final class PartitionAdmin {
   }
 
   /** The log directories with their replicas, by the ids of the brokers that answer. */
-  public Uni<Map<Integer, List<DescribeLogDirsResult>>> logDirectories() {
+  public Uni<Map<Integer, List<DescribedDirectory>>> logDirectories() {
     return cluster.loop().uniWithCause(directories::ofAll);
+  }
+
+  /** Of one broker, which is asked once. */
+  public Uni<List<DescribedDirectory>> logDirectoriesWithoutReplicas(int brokerId) {
+    return cluster.loop().uniWithCause(() -> directories.withoutReplicas(brokerId));
   }
 
   /** The ids of the brokers that take no new replicas. */

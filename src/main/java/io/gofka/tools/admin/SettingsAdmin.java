@@ -1,5 +1,8 @@
 package io.gofka.tools.admin;
 
+import java.util.Optional;
+import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.admin.ResourceSettings;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.AdminCalls;
@@ -42,6 +45,17 @@ public final class SettingsAdmin {
   /** Some settings of a broker. It is asked once. */
   public Uni<Map<String, Setting>> ofBroker(int brokerId, List<String> names) {
     return cluster.loop().uniWithCause(() -> parts.settings().ofBroker(brokerId, names));
+  }
+
+  /** As {@link ResourceSettings#ofAllBrokers}. */
+  public Uni<Map<String, Setting>> ofAllBrokers(List<String> names) {
+    return cluster.loop().uniWithCause(() -> parts.settings().ofAllBrokers(names));
+  }
+
+  /** As {@link ResourceSettings#ofTopics(List, List, Optional)}. */
+  public Uni<List<TopicSettings>> ofTopics(
+      List<String> topics, List<String> names, Optional<Integer> brokerId) {
+    return cluster.loop().uniWithCause(() -> parts.settings().ofTopics(topics, names, brokerId));
   }
 
   /** The groups that have settings of their own, also those without members (KIP-1142). */

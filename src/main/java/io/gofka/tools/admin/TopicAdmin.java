@@ -1,5 +1,6 @@
 package io.gofka.tools.admin;
 
+import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.Admin;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Plan;
@@ -125,6 +126,11 @@ public final class TopicAdmin {
             Partial.of(
                 skipped ->
                     calls.offsets(false).skipping(skipped).atWhereReadable(of, timestampMs)));
+  }
+
+  /** Asks one broker, once. */
+  public Uni<LeaderOffsets> offsetsOn(int brokerId, LeaderOffsets.Question question) {
+    return loop.uniWithCause(() -> question.ask(calls.connections(), brokerId));
   }
 
   /** Why the leaders of some of these partitions can't be asked; empty if all answer. */

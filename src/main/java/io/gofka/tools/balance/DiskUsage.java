@@ -1,5 +1,6 @@
 package io.gofka.tools.balance;
 
+import io.gofka.client.admin.DescribedDirectory;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -54,31 +55,16 @@ public record DiskUsage(Map<Integer, List<Directory>> brokers) {
   }
 
   /** From the answers of brokers, by their ids. */
-  public static DiskUsage of(Map<Integer, List<DescribeLogDirsResult>> answers) {
+  public static DiskUsage of(Map<Integer, List<DescribedDirectory>> answers) {
     Map<Integer, List<Directory>> brokers = new HashMap<>();
     answers.forEach((id, all) -> brokers.put(id, all.stream().map(DiskUsage::directory).toList()));
     return new DiskUsage(brokers);
   }
 
-  private static Directory directory(DescribeLogDirsResult result) {
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    for (var topic : result.topics()) {
-      for (var replica : topic.partitions()) {
-        if (!replica.isFutureKey()) {
-          sizes.put(
-              new TopicPartition(topic.name(), replica.partitionIndex()), replica.partitionSize());
-        }
-      }
-    }
+  private static Directory directory(DescribedDirectory found) {
+    State state = found.failed() ? State.FAILED : found.cordoned() ? State.CORDONED : State.OPEN;
     return new Directory(
-        result.logDir(), result.totalBytes(), result.usableBytes(), stateOf(result), sizes);
-  }
-
-  private static State stateOf(DescribeLogDirsResult result) {
-    if (result.errorCode() != ErrorCode.NONE.code()) {
-      return State.FAILED;
-    }
-    return result.isCordoned() ? State.CORDONED : State.OPEN;
+        found.path(), found.totalBytes(), found.usableBytes(), state, found.sizes());
   }
 
   /**

@@ -1,5 +1,9 @@
 package io.gofka.tools.loss;
 
+import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.admin.DescribedSetting.Synonym;
+import io.gofka.client.admin.DescribedSetting;
+import io.gofka.client.Setting.Source;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.connection.Call;
@@ -30,11 +34,6 @@ import java.util.stream.Stream;
  */
 record ValueChanges(NamedResource resource, Map<String, String> set, Set<String> removed) {
   private static final int TOPICS_PER_REQUEST = 500;
-
-  // The sources of values, as DescribeConfigs tells them. The lowest has precedence.
-  private static final byte OF_TOPIC = 1;
-  private static final byte OF_BROKER = 2;
-  private static final byte OF_ALL_BROKERS = 3;
 
   private static final String RETENTION_MS = TopicRisk.SHORTER_RETENTION.setting();
 
@@ -78,9 +77,9 @@ record ValueChanges(NamedResource resource, Map<String, String> set, Set<String>
         .intoLists()
         .of(TOPICS_PER_REQUEST)
         .onItem()
-        .transformToUniAndConcatenate(some -> describe(tools, some))
+        .transformToUniAndConcatenate(some -> tools.settings().ofTopics(some, TopicRisks.SETTINGS, broker()))
         .onItem()
-        .transformToIterable(DescribeConfigsResponse::results)
+        .transformToIterable(answers -> answers)
         .map(this::values)
         .onItem()
         .transformToUniAndConcatenate(values -> withBrokersRetention(tools, values))
@@ -88,53 +87,40 @@ record ValueChanges(NamedResource resource, Map<String, String> set, Set<String>
         .asList();
   }
 
-  private Uni<DescribeConfigsResponse> describe(Tools tools, List<String> topics) {
-    var request = new DescribeConfigsRequest().includeSynonyms(true);
-    for (String topic : topics) {
-      request
-          .resources()
-          .add(
-              new DescribeConfigsResource()
-                  .resourceType(NamedResource.Kind.TOPIC.code())
-                  .resourceName(topic)
-                  .configurationKeys(TopicRisks.SETTINGS));
-    }
-    Call<DescribeConfigsResponse> call = Call.of(request);
-    return broker().map(id -> tools.askBroker(id, call)).orElseGet(() -> tools.askOnce(call));
-  }
-
-  Values values(DescribeConfigsResult topic) {
-    var values = new Values(topic.resourceName(), new HashMap<>(), new HashMap<>());
-    if (topic.errorCode() == ErrorCode.NONE.code()) {
-      topic.configs().stream().filter(it -> it.value() != null).forEach(it -> add(it, values));
-    }
+  private Values values(TopicSettings topic) {
+    var values = new Values(topic.topic(), new HashMap<>(), new HashMap<>());
+    topic.settings().forEach((setting, described) -> add(setting, described, values));
     return values;
   }
 
-  private void add(DescribeConfigsResourceResult setting, Values values) {
-    byte source = isOfTopic() ? OF_TOPIC : broker().isPresent() ? OF_BROKER : OF_ALL_BROKERS;
+  private void add(String setting, DescribedSetting described, Values values) {
+    if (described.setting().value().isEmpty()) {
+      return;
+    }
+    Source source =
+        isOfTopic() ? Source.OWN : broker().isPresent() ? Source.BROKER : Source.ALL_BROKERS;
     // The own values of the broker that answers don't hold for the other brokers.
-    List<DescribeConfigsSynonym> layers =
-        setting.synonyms().stream()
-            .filter(it -> it.value() != null)
-            .filter(it -> source != OF_ALL_BROKERS || it.source() != OF_BROKER)
+    List<Synonym> layers =
+        described.synonyms().stream()
+            .filter(it -> it.value().isPresent())
+            .filter(it -> source != Source.ALL_BROKERS || it.source() != Source.BROKER)
             .toList();
-    String name = changedName(setting.name());
-    String now = first(layers.stream()).orElse(setting.value());
-    values.before().put(setting.name(), now);
+    String name = changedName(setting);
+    String now = first(layers.stream()).or(described.setting()::value).orElseThrow();
+    values.before().put(setting, now);
     Optional<String> next = Optional.of(now);
-    if (layers.stream().noneMatch(it -> it.source() < source)) {
+    if (layers.stream().noneMatch(it -> it.source().compareTo(source) < 0)) {
       if (removed.contains(name) && layers.stream().anyMatch(it -> it.source() == source)) {
         next = first(layers.stream().filter(it -> it.source() != source));
       } else if (set.containsKey(name)) {
         next = Optional.of(set.get(name));
       }
     }
-    next.ifPresent(value -> values.after().put(setting.name(), value));
+    next.ifPresent(value -> values.after().put(setting, value));
   }
 
-  private static Optional<String> first(Stream<DescribeConfigsSynonym> layers) {
-    return layers.findFirst().map(it -> inMs(it.name(), it.value()));
+  private static Optional<String> first(Stream<Synonym> layers) {
+    return layers.findFirst().map(it -> inMs(it.name(), it.value().orElseThrow()));
   }
 
   private static String inMs(String name, String value) {

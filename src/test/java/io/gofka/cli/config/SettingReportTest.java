@@ -31,14 +31,14 @@ class SettingReportTest {
   private final StringWriter out = new StringWriter();
 
   private static DescribedSetting plain(Optional<String> value, Source source, String meaning) {
-    return new DescribedSetting(new Setting(value, source, meaning), false, false);
+    return new DescribedSetting(new Setting(value, source, meaning), false, false, List.of());
   }
 
   @Test
   void secretsAreHiddenAndReadOnlySettingsMarked() {
     Setting told = new Setting(Optional.empty(), Source.FILE, "Of the key.");
     new SettingReport(
-            "broker 1", Map.of("ssl.key.password", new DescribedSetting(told, true, true)))
+            "broker 1", Map.of("ssl.key.password", new DescribedSetting(told, true, true, List.of())))
         .print(List.of(), false, false, new PrintWriter(out));
     assertEquals(
         """

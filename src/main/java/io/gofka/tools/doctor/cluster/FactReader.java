@@ -1,5 +1,8 @@
 package io.gofka.tools.doctor.cluster;
 
+import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.admin.DescribedDirectory;
+import io.gofka.client.Setting;
 import io.gofka.client.GofkaException;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.admin.AdminCalls;
@@ -207,34 +210,26 @@ public final class FactReader {
     if (topics.items().isEmpty()) {
       return Uni.createFrom().item(Known.all(List.of()));
     }
-    List<DescribeConfigsResource> resources =
-        topics.items().stream()
-            .map(
-                topic ->
-                    new DescribeConfigsResource()
-                        .resourceType(NamedResource.Kind.TOPIC.code())
-                        .resourceName(topic.name())
-                        .configurationKeys(List.of(MIN_ISR, UNCLEAN)))
-            .toList();
-    var call = Call.of(new DescribeConfigsRequest().resources(resources));
-    return known("The topics' settings", "", tools.askOnce(call).map(FactReader::rulesIn));
+    List<String> names = topics.items().stream().map(TopicLayout::name).toList();
+    return known(
+        "The topics' settings",
+        "",
+        tools
+            .settings()
+            .ofTopics(names, List.of(MIN_ISR, UNCLEAN), Optional.empty())
+            .map(FactReader::rulesIn));
   }
 
-  private static Known<TopicRules> rulesIn(DescribeConfigsResponse response) {
+  private static Known<TopicRules> rulesIn(List<TopicSettings> topics) {
     List<TopicRules> rules = new ArrayList<>();
     Map<ErrorCode, List<String>> missing = new TreeMap<>();
-    for (DescribeConfigsResult result : response.results()) {
-      Map<String, String> values = new HashMap<>();
-      result.configs().forEach(config -> values.put(config.name(), config.value()));
-      if (values.get(MIN_ISR) == null) {
-        missing
-            .computeIfAbsent(ErrorCode.of(result.errorCode()), any -> new ArrayList<>())
-            .add(result.resourceName());
+    for (TopicSettings topic : topics) {
+      Optional<Integer> minimum = topic.value(MIN_ISR).map(Integer::parseInt);
+      if (minimum.isEmpty()) {
+        missing.computeIfAbsent(topic.error(), any -> new ArrayList<>()).add(topic.topic());
       } else {
-        int minimum = Integer.parseInt(values.get(MIN_ISR));
-        rules.add(
-            new TopicRules(
-                result.resourceName(), minimum, Boolean.parseBoolean(values.get(UNCLEAN))));
+        boolean isUnclean = topic.value(UNCLEAN).map(Boolean::parseBoolean).orElse(false);
+        rules.add(new TopicRules(topic.topic(), minimum.get(), isUnclean));
       }
     }
     List<String> gaps = new ArrayList<>();
@@ -260,29 +255,18 @@ public final class FactReader {
   }
 
   private Uni<Known<LogDirectory>> directories(int brokerId) {
-    var call = Call.of(new DescribeLogDirsRequest().topics(List.of()));
     return known(
         "The log directories of broker " + brokerId,
         "Describe on the cluster",
-        tools.askBroker(brokerId, call).map(answer -> directoriesIn(brokerId, answer)));
+        tools
+            .partitions()
+            .logDirectoriesWithoutReplicas(brokerId)
+            .map(all -> Known.all(all.stream().map(it -> directory(brokerId, it)).toList())));
   }
 
-  private static Known<LogDirectory> directoriesIn(int brokerId, DescribeLogDirsResponse answer) {
-    AdminCalls.check(answer.errorCode(), null);
-    if (answer.results().isEmpty()) { // Before version 3, that is how a broker refuses.
-      throw new ApiException(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "no directories");
-    }
-    return Known.all(
-        answer.results().stream()
-            .map(
-                it ->
-                    new LogDirectory(
-                        brokerId,
-                        it.logDir(),
-                        it.errorCode() != ErrorCode.NONE.code(),
-                        it.totalBytes(),
-                        it.usableBytes()))
-            .toList());
+  private static LogDirectory directory(int brokerId, DescribedDirectory found) {
+    return new LogDirectory(
+        brokerId, found.path(), found.failed(), found.totalBytes(), found.usableBytes());
   }
 
   private Uni<Known<BrokerDefaults>> defaults(int brokerId) {
@@ -316,24 +300,18 @@ public final class FactReader {
   }
 
   private Uni<Known<SharedSettings>> sharedSettings() {
-    var allBrokers =
-        new DescribeConfigsResource()
-            .resourceType(NamedResource.Kind.BROKER.code())
-            .resourceName("")
-            .configurationKeys(
-                Stream.concat(Stream.of(DiskChecks.RECOVERY_HOLD), ProtectionRule.SETTINGS.stream())
-                    .toList());
-    var call = Call.of(new DescribeConfigsRequest().resources(List.of(allBrokers)));
+    List<String> names =
+        Stream.concat(Stream.of(DiskChecks.RECOVERY_HOLD), ProtectionRule.SETTINGS.stream())
+            .toList();
     return known(
         "The settings of all brokers",
         "DescribeConfigs on the cluster",
-        tools.askOnce(call).map(answer -> Known.all(List.of(sharedIn(answer.results().get(0))))));
+        tools.settings().ofAllBrokers(names).map(found -> Known.all(List.of(sharedIn(found)))));
   }
 
-  private static SharedSettings sharedIn(DescribeConfigsResult result) {
-    AdminCalls.check(result.errorCode(), result.errorMessage());
+  private static SharedSettings sharedIn(Map<String, Setting> settings) {
     Map<String, String> values = new HashMap<>();
-    result.configs().forEach(config -> values.put(config.name(), config.value()));
+    settings.forEach((name, setting) -> setting.value().ifPresent(it -> values.put(name, it)));
     return new SharedSettings(
         Boolean.parseBoolean(values.get(DiskChecks.RECOVERY_HOLD)), ProtectedTopics.ruleIn(values));
   }

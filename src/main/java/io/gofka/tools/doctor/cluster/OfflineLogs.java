@@ -1,5 +1,9 @@
 package io.gofka.tools.doctor.cluster;
 
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.groupingBy;
+import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -23,15 +27,12 @@ import java.util.TreeMap;
  * partition's only replica stays its leader.
  */
 final class OfflineLogs {
-  private static final long LATEST = -1;
-  private static final int CONSUMER = -1;
-
   private OfflineLogs() {}
 
   /** Doesn't fail: other checks name the brokers that don't answer within the limit. */
   static Uni<List<TopicPartition>> find(Tools tools, List<TopicLayout> topics, Duration limit) {
     return Multi.createFrom()
-        .iterable(questionsByLeader(topics).entrySet())
+        .iterable(byLeader(topics).entrySet())
         .onItem()
         .transformToUniAndMerge(asked -> ask(tools, asked.getKey(), asked.getValue(), limit))
         .collect()
@@ -39,35 +40,22 @@ final class OfflineLogs {
         .map(answers -> answers.stream().flatMap(List::stream).toList());
   }
 
-  private static Map<Integer, ListOffsetsRequest> questionsByLeader(List<TopicLayout> topics) {
-    Map<Integer, ListOffsetsRequest> questions = new TreeMap<>();
-    for (TopicLayout topic : topics) {
-      Map<Integer, ListOffsetsTopic> parts = new TreeMap<>();
-      for (PartitionLayout layout : topic.partitions()) {
-        if (layout.hasLeader()) {
-          parts
-              .computeIfAbsent(layout.leaderId(), id -> new ListOffsetsTopic().name(topic.name()))
-              .partitions()
-              .add(
-                  new ListOffsetsPartition()
-                      .partitionIndex(layout.partition().partition())
-                      .timestamp(LATEST));
-        }
-      }
-      parts.forEach(
-          (leader, part) ->
-              questions
-                  .computeIfAbsent(leader, id -> new ListOffsetsRequest().replicaId(CONSUMER))
-                  .topics()
-                  .add(part));
-    }
-    return questions;
+  private static Map<Integer, List<TopicPartition>> byLeader(List<TopicLayout> topics) {
+    return topics.stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .filter(PartitionLayout::hasLeader)
+        .collect(
+            groupingBy(
+                PartitionLayout::leaderId,
+                TreeMap::new,
+                mapping(PartitionLayout::partition, toList())));
   }
 
   private static Uni<List<TopicPartition>> ask(
-      Tools tools, int leaderId, ListOffsetsRequest question, Duration limit) {
+      Tools tools, int leaderId, List<TopicPartition> led, Duration limit) {
     return tools
-        .askBroker(leaderId, Call.of(question))
+        .topics()
+        .offsetsOn(leaderId, LeaderOffsets.Question.highWatermarks(led, 0))
         .map(OfflineLogs::offlineIn)
         .ifNoItem()
         .after(limit)
@@ -76,15 +64,9 @@ final class OfflineLogs {
         .recoverWithItem(List.of());
   }
 
-  private static List<TopicPartition> offlineIn(ListOffsetsResponse answer) {
-    List<TopicPartition> offline = new ArrayList<>();
-    for (var topic : answer.topics()) {
-      for (var partition : topic.partitions()) {
-        if (partition.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code()) {
-          offline.add(new TopicPartition(topic.name(), partition.partitionIndex()));
-        }
-      }
-    }
-    return offline;
+  private static List<TopicPartition> offlineIn(LeaderOffsets answer) {
+    return answer.errors().keySet().stream()
+        .filter(partition -> answer.errors().get(partition) == ErrorCode.KAFKA_STORAGE_ERROR)
+        .toList();
   }
 }

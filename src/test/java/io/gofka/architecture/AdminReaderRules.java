@@ -15,7 +15,8 @@ final class AdminReaderRules {
           .resideInAnyPackage("io.gofka.tools..", "io.gofka.dashboard..", "io.gofka.cli..")
           .should()
           .dependOnClassesThat(
-              nameMatching(".*\\.(DescribeLogDirs|DescribeConfigs|ListOffsets)(Request|Response).*"))
+              nameMatching(
+                  ".*\\.(DescribeLogDirs|DescribeConfigs|ListOffsets)(Request|Response).*"))
           .because("LogDirectories, ResourceSettings and LeaderOffsets read these answers");
 
   private AdminReaderRules() {}

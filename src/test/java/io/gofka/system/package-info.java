@@ -17,7 +17,8 @@
  *       KafkaConnectIT}, {@code MirrorMakerIT}.
  *   <li>Amazon's library {@code aws-msk-iam-auth}, for the signature of a login at MSK: {@code
  *       MskLoginTest}, {@code SourceLoginIT}.
- *   <li>Several releases of Apache Kafka as a mirror's source: {@code CopyingIT}.
+ *   <li>Several releases of Apache Kafka: {@code KafkaMatrixIT}, and as a mirror's source {@code
+ *       CopyingIT}.
  *   <li>SeaweedFS and rclone as the bucket: {@code TieredStorageIT}, {@code TieredRcloneIT}.
  *   <li>Confluent's registry clients for Python and Node.js: {@code SchemaClientsIT}.
  *   <li>npm's oidc-provider and Keycloak as identity providers: {@code SingleSignOnIT}, {@code

@@ -5,9 +5,11 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.Listing;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.GofkaException;
-import io.gofka.client.connection.Failures;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.connection.Fault;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.admin.Tools;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -31,6 +34,8 @@ public final class BrokersCommand implements Callable<Integer> {
 
   /** Time between two requests of {@code --wait}. */
   private static final int PAUSE_MS = 1_000;
+
+  private static final ErrorCode DENIED = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
 
   @Mixin private ClientConnection connection;
 
@@ -54,11 +59,43 @@ public final class BrokersCommand implements Callable<Integer> {
       throw connection.mistake("--wait takes a number of seconds");
     }
     return waitSeconds == 0
-        ? ClusterCommand.showNodes(
-            connection,
-            (tools, cluster) ->
-                show(linesOf(cluster, tools.partitions().list().await().indefinitely()), tools))
+        ? ClusterCommand.showNodes(connection, this::showAsAllowed)
         : connection.administer(this::awaitInSync);
+  }
+
+  private void showAsAllowed(Tools tools, Partial<ClusterDescription> cluster) {
+    if (isDenied(tools, cluster)) {
+      connection.note(
+          new Fault(
+              DENIED,
+              "names and cordons are unknown, because this user lacks Describe on the cluster;"
+                  + " only the topics that the user may see are counted",
+              Set.of()));
+    }
+    List<PartitionLayout> partitions = tools.partitions().list().await().indefinitely();
+    List<Line> lines = linesOf(cluster.value(), partitions);
+    noteUnlisted(unlisted(lines, partitions));
+    show(lines, tools);
+  }
+
+  /** Before Kafka 4.0, a cluster lists only its running brokers. */
+  private static List<Integer> unlisted(List<Line> lines, List<PartitionLayout> partitions) {
+    return partitions.stream()
+        .flatMap(partition -> partition.replicas().stream())
+        .distinct()
+        .filter(id -> lines.stream().noneMatch(line -> line.id == id))
+        .sorted()
+        .toList();
+  }
+
+  private void noteUnlisted(List<Integer> brokerIds) {
+    for (int id : brokerIds) {
+      connection.note(
+          new Fault(
+              ErrorCode.BROKER_NOT_AVAILABLE,
+              "broker " + id + " has replicas, but is not running",
+              Set.of()));
+    }
   }
 
   /** Shows the last answer. While nodes restart, there may be none for a while. */
@@ -67,10 +104,13 @@ public final class BrokersCommand implements Callable<Integer> {
     while (true) {
       boolean last = Clock.SYSTEM.nowMs() >= endMs;
       try {
-        ClusterDescription cluster = tools.nodes().describe().await().indefinitely();
-        List<Line> lines = linesOf(cluster, tools.partitions().list().await().indefinitely());
-        boolean inSync = lines.stream().allMatch(Line::isInSync);
+        ClusterDescription cluster = nodesForWaiting(tools);
+        List<PartitionLayout> partitions = tools.partitions().list().await().indefinitely();
+        List<Line> lines = linesOf(cluster, partitions);
+        List<Integer> unlisted = unlisted(lines, partitions);
+        boolean inSync = unlisted.isEmpty() && lines.stream().allMatch(Line::isInSync);
         if (inSync || last) {
+          noteUnlisted(unlisted);
           show(lines, tools);
           warnOfLostVotes(cluster);
           return inSync
@@ -80,12 +120,44 @@ public final class BrokersCommand implements Callable<Integer> {
                       "TIMED_OUT", "Not all replicas are in sync after " + waitSeconds + " s."));
         }
       } catch (GofkaException unanswered) {
-        if (last || Failures.isDenied(unanswered.getCause())) {
+        if (last || unanswered instanceof GofkaException.AccessDenied) {
           throw unanswered;
         }
       }
       Thread.sleep(PAUSE_MS);
     }
+  }
+
+  /** A user with few rights is refused: hidden topics could be out of sync. */
+  private static ClusterDescription nodesForWaiting(Tools tools) {
+    ClusterDescription cluster = tools.nodes().describeWithAnyController().await().indefinitely();
+    if (!cluster.quorum().isKnown()) {
+      requireDescribe(tools, cluster);
+    }
+    return cluster;
+  }
+
+  /** With ZooKeeper, the log directories tell whether the user may describe the cluster. */
+  private static void requireDescribe(Tools tools, ClusterDescription cluster) {
+    for (ClusterDescription.Node node : cluster.nodes().stream().limit(1).toList()) {
+      tools.partitions().logDirectoriesWithoutReplicas(node.id()).await().indefinitely();
+    }
+  }
+
+  private static boolean isDenied(Tools tools, Partial<ClusterDescription> cluster) {
+    if (!has(cluster, ErrorCode.UNSUPPORTED_VERSION)) {
+      return has(cluster, DENIED);
+    }
+    try {
+      requireDescribe(tools, cluster.value());
+      return false;
+    } catch (GofkaException failure) {
+      return failure instanceof GofkaException.AccessDenied;
+    }
+  }
+
+  private static boolean has(Partial<?> answer, ErrorCode code) {
+    return answer.faults().stream().anyMatch(fault -> fault.code() == code);
   }
 
   /** Replicas in sync suggest that the next node can be stopped, which may stop the quorum. */

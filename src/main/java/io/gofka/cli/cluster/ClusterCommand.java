@@ -4,6 +4,9 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.admin.Partial;
+import io.gofka.client.connection.Fault;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import io.gofka.tools.admin.ClusterDescription;
 import io.gofka.tools.admin.ClusterDescription.Broker;
@@ -57,11 +60,12 @@ public final class ClusterCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     return showNodes(
         connection,
-        (tools, cluster) -> {
+        (tools, found) -> {
+          found.faults().stream().filter(ClusterCommand::isLasting).forEach(connection::note);
           if (connection.json()) {
-            out.println(connection.marked(json(cluster)).encodePrettily());
+            out.println(connection.marked(json(found.value())).encodePrettily());
           } else {
-            print(cluster, out);
+            print(found.value(), out);
           }
         });
   }
@@ -69,15 +73,20 @@ public final class ClusterCommand implements Callable<Integer> {
   /**
    * Without a controller, shows what a broker knows, and fails: scripts use the exit code as a
    * check.
+   *
+   * @param show notes the lasting faults that concern its output
    */
-  static int showNodes(ClientConnection connection, BiConsumer<Tools, ClusterDescription> show) {
+  static int showNodes(
+      ClientConnection connection, BiConsumer<Tools, Partial<ClusterDescription>> show) {
     return connection.administer(
         tools -> {
-          var found = tools.connect().chain(tools.nodes()::describeAsKnown).await().indefinitely();
-          show.accept(tools, connection.json() ? connection.known(found) : found.value());
+          var found =
+              tools.connect().chain(tools.nodes()::describeAsAllowed).await().indefinitely();
+          Optional<Fault> outage = found.faults().stream().filter(it -> !isLasting(it)).findFirst();
+          outage.filter(any -> connection.json()).ifPresent(connection::note);
+          show.accept(tools, found);
           connection.out().flush();
-          return found.faults().stream()
-              .findFirst()
+          return outage
               .map(
                   fault ->
                       connection.fail(
@@ -88,12 +97,21 @@ public final class ClusterCommand implements Callable<Integer> {
         });
   }
 
+  /** Whether the cause is the release of Kafka or the user's rights. */
+  private static boolean isLasting(Fault fault) {
+    return fault.code() != ErrorCode.NOT_CONTROLLER;
+  }
+
   private static void print(ClusterDescription cluster, PrintWriter out) {
     var quorum = cluster.quorum();
     out.println("Cluster        " + cluster.clusterId());
     String leader = quorum.leaderId().isPresent() ? "node " + quorum.leaderId().getAsInt() : "none";
-    boolean isKnown = !quorum.equals(ClusterDescription.Quorum.UNKNOWN);
-    out.println("Controller     " + (isKnown ? leader + " in term " + quorum.term() : "?"));
+    boolean isKnown = quorum.isKnown();
+    out.println(
+        "Controller     "
+            + (isKnown
+                ? leader + " in term " + quorum.term()
+                : quorum.leaderId().isPresent() ? leader : "?"));
     out.println(
         "Metadata log   " + (isKnown ? "committed up to offset " + quorum.highWatermark() : "?"));
     out.println();
@@ -200,7 +218,7 @@ public final class ClusterCommand implements Callable<Integer> {
       nodes.add(object);
     }
     var quorum = cluster.quorum();
-    boolean isKnown = !quorum.equals(ClusterDescription.Quorum.UNKNOWN);
+    boolean isKnown = quorum.isKnown();
     return new JsonObject()
         .put("clusterId", cluster.clusterId())
         .put(

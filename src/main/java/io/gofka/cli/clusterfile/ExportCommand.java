@@ -17,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -90,19 +91,30 @@ public final class ExportCommand implements Callable<Integer> {
     return new Ownership(patterns);
   }
 
-  private int write(ClusterState state, Ownership selection) {
-    if (!state.gaps().isEmpty()) {
+  /** Leaves out the kinds that this Kafka tells to no client, unless the user has named them. */
+  private int write(ClusterState state, Ownership wanted) {
+    if (state.gaps().stream().anyMatch(gap -> !gap.unsupported() || !only.isEmpty())) {
       return connection.fail(
           CommandError.listing(
               FileSession.INCOMPLETE,
               PlanReport.lines(state.gaps()),
               "Nothing is exported, because the file would be incomplete. --only exports a part."));
     }
+    Map<Kind, List<String>> readable = new HashMap<>(wanted.patterns());
+    StringBuilder comments = new StringBuilder();
+    for (ClusterState.Gap gap : state.gaps()) {
+      readable.remove(gap.kind());
+      String leftOut = "The section '" + gap.kind().section() + "' is left out";
+      comments.append("# " + leftOut + ", because this release of Kafka doesn't tell it.\n");
+      connection.warn(leftOut + ": " + gap.reason() + ".");
+      connection.noteProblem();
+    }
+    Ownership selection = new Ownership(readable);
     ClusterFile file = Export.of(state, selection, owns ? selection : Ownership.NOTHING);
     String text =
         connection.json()
             ? ClusterFileWriter.json(file).encodePrettily() + "\n"
-            : ClusterFileWriter.yaml(file);
+            : comments + ClusterFileWriter.yaml(file);
     if (output == null) {
       connection.printDocument(text);
       return 0;

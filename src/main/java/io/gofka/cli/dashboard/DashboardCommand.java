@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.dashboard.standalone.StandaloneVerticle;
 import io.gofka.schema.Registry;
@@ -92,11 +91,7 @@ public final class DashboardCommand implements Callable<Integer> {
   }
 
   private Optional<Registry> findRegistry(Tools tools) {
-    try {
-      return await(registry.find(connection, tools, false)).map(SchemaCache::registry);
-    } catch (GofkaException.Refused unsupported) {
-      return Optional.empty(); // Brokers before Kafka 2.8 lack DescribeCluster.
-    }
+    return await(registry.find(connection, tools, false)).map(SchemaCache::registry);
   }
 
   private <T> T await(Future<T> answer) {

@@ -97,6 +97,7 @@ final class TopicReport {
             out.println(
                 "+ %s of the application %s (see --internal)"
                     .formatted(Counts.of(count, "internal topic"), application)));
+    explainSizes(topics.stream().filter(it -> totalRecords(it, records).isPresent()).toList(), out);
   }
 
   static void print(Detailed detailed, PrintWriter out) {
@@ -134,6 +135,21 @@ final class TopicReport {
           size(partition.sizeBytes(), detailed.records(partition)));
     }
     table.print(out);
+    if (detailed.end().size() == topic.partitions().size()) {
+      explainSizes(List.of(topic), out);
+    }
+  }
+
+  /**
+   * @param reached topics whose leaders have all answered
+   */
+  private static void explainSizes(List<TopicDescription> reached, PrintWriter out) {
+    if (!reached.isEmpty()
+        && reached.stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .allMatch(partition -> partition.sizeBytes().isEmpty())) {
+      out.println("Sizes need Describe on the cluster.");
+    }
   }
 
   /** What is wrong with a topic, the worst first. */

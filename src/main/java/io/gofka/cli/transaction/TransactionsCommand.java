@@ -4,8 +4,11 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.Plan;
+import io.gofka.client.admin.Partial;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
 import java.util.ArrayList;
@@ -53,7 +56,7 @@ public final class TransactionsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            var found = connection.await(Tools.of(kafka).transactions());
+            var found = visible(connection, kafka);
             Set<TopicPartition> unknown = found.unknownPartitions();
             List<TransactionReport> open =
                 connection.known(found).stream()
@@ -71,10 +74,26 @@ public final class TransactionsCommand implements Callable<Integer> {
     }
   }
 
+  /** Brokers leave out the transactions that a user may not describe, without an error. */
+  private static Partial<List<OpenTransaction>> visible(ClientConnection connection, Gofka kafka) {
+    Tools tools = Tools.of(kafka);
+    var found = connection.await(tools.transactions());
+    try {
+      connection.await(tools.requireAllTransactionalIds());
+    } catch (GofkaException failure) {
+      // Any other failure leaves open whether something is hidden, and the list is still of use.
+      if (failure instanceof GofkaException.AccessDenied) {
+        connection.warn(
+            "Transactions may be missing: the user lacks Describe on the cluster or on some transactional ids.");
+      }
+    }
+    return found;
+  }
+
   private static int describe(ClientConnection connection, TransactionChoice choice) {
     return connection.use(
         kafka -> {
-          var found = connection.await(Tools.of(kafka).transactions());
+          var found = visible(connection, kafka);
           Set<TopicPartition> unknown = found.unknownPartitions();
           List<OpenTransaction> chosen = choice.among(connection.known(found));
           List<TransactionReport.Reader> readers =
@@ -142,7 +161,7 @@ public final class TransactionsCommand implements Callable<Integer> {
           kafka -> {
             List<Plan> plans = new ArrayList<>();
             for (OpenTransaction open :
-                choice.among(connection.awaitKnown(Tools.of(kafka).transactions()))) {
+                choice.among(connection.known(visible(connection, kafka)))) {
               plans.add(connection.await(kafka.admin().planEndTransaction(open)));
             }
             return options.carryOut(connection, plans);

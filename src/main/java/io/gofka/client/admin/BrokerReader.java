@@ -1,13 +1,13 @@
 package io.gofka.client.admin;
 
-import io.gofka.client.BrokerDescription.LogDirectory;
-import java.util.OptionalLong;
 import io.gofka.client.BrokerDescription;
+import io.gofka.client.BrokerDescription.LogDirectory;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Describes the brokers. */
 final class BrokerReader {

@@ -1,8 +1,8 @@
 package io.gofka.client.admin;
 
-import java.util.Optional;
-import java.util.List;
 import io.gofka.client.Setting;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A setting, and what can be done with it.

@@ -1,24 +1,19 @@
 package io.gofka.client.admin;
 
-import java.util.function.IntFunction;
-import io.gofka.client.BrokerDescription.LogDirectory;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.DescribeLogDirsRequest;
 import io.gofka.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
-import io.gofka.protocol.message.DescribeLogDirsResponse;
-import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
 import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /** Asks the brokers what lies in their log directories. */
 public final class LogDirectories {

@@ -1,11 +1,12 @@
 package io.gofka.client.admin;
 
-import io.gofka.client.admin.DescribedSetting.Synonym;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.Setting.Source;
+import io.gofka.client.admin.DescribedSetting.Synonym;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.value.NamedResource;
 import io.gofka.client.value.NamedResource.Kind;
 import io.gofka.common.ErrorCode;
@@ -63,13 +64,19 @@ public final class ResourceSettings {
         ApiKey.DESCRIBE_CONFIGS, () -> ask(resource, call).map(it -> ofOne(resource, it)));
   }
 
+  /** All settings, with their synonyms. */
+  Future<Map<String, DescribedSetting>> withSynonyms(NamedResource resource) {
+    return ask(resource, Call.of(some(List.of(resource), null).includeSynonyms(true)))
+        .map(response -> ofOne(resource, response));
+  }
+
   private static Map<String, DescribedSetting> ofOne(
       NamedResource resource, DescribeConfigsResponse response) {
     var answer = AdminCalls.single(response.results());
     AdminCalls.check(
         answer.errorCode(),
         "the settings of " + resource + " can't be read",
-        answer.errorMessage());
+        explanation(resource, answer.errorCode(), answer.errorMessage()));
     return settings(resource, answer.configs());
   }
 
@@ -137,6 +144,9 @@ public final class ResourceSettings {
                     : Future.failedFuture(cause));
   }
 
+  /**
+   * @param names null for all
+   */
   private static DescribeConfigsRequest some(List<NamedResource> resources, List<String> names) {
     return new DescribeConfigsRequest()
         .resources(resources.stream().map(it -> allOf(it).configurationKeys(names)).toList());
@@ -170,7 +180,9 @@ public final class ResourceSettings {
               .map(
                   it ->
                       new Synonym(
-                          it.name(), Optional.ofNullable(it.value()), source(resource, it.source())))
+                          it.name(),
+                          Optional.ofNullable(it.value()),
+                          source(resource, it.source())))
               .toList();
       settings.put(
           answer.name(),
@@ -200,13 +212,26 @@ public final class ResourceSettings {
   /** Sets and removes settings in one request, so that all changes take effect together. */
   public Future<Void> alter(
       ConfigResource of, Map<String, String> set, Collection<String> removed) {
-    return send(NamedResource.of(of), changes(set, removed), false);
+    return change(NamedResource.of(of), set, removed, false);
   }
 
   /** Fails as {@link #alter} would, and changes nothing. */
   public Future<Void> validate(
       ConfigResource of, Map<String, String> set, Collection<String> removed) {
-    return send(NamedResource.of(of), changes(set, removed), true);
+    return change(NamedResource.of(of), set, removed, true);
+  }
+
+  private Future<Void> change(
+      NamedResource resource,
+      Map<String, String> set,
+      Collection<String> removed,
+      boolean validateOnly) {
+    return send(resource, changes(set, removed), validateOnly)
+        .recover(
+            cause ->
+                Failures.isUnsupported(cause)
+                    ? new SettingsReplacement(calls, this, resource, set, removed).run(validateOnly)
+                    : Future.failedFuture(cause));
   }
 
   private static List<AlterableConfig> changes(
@@ -251,13 +276,21 @@ public final class ResourceSettings {
                       AdminCalls.check(
                           answer.errorCode(),
                           "the settings of " + resource + " can't be changed",
-                          answer.errorMessage());
+                          explanation(resource, answer.errorCode(), answer.errorMessage()));
                       return null;
                     }));
   }
 
+  /** An older broker takes a request about a group for malformed. */
+  private static String explanation(NamedResource resource, short errorCode, String message) {
+    return resource.kind() == Kind.GROUP && errorCode == ErrorCode.INVALID_REQUEST.code()
+        ? AdminCalls.reason(ErrorCode.INVALID_REQUEST, message)
+            + " (settings of groups need Kafka 4.0)"
+        : message;
+  }
+
   /** Only a broker itself knows what its file says. */
-  private <R extends ApiMessage> Future<R> ask(NamedResource resource, Call<R> call) {
+  <R extends ApiMessage> Future<R> ask(NamedResource resource, Call<R> call) {
     return resource.kind() == Kind.BROKER && !resource.name().isEmpty()
         ? calls.send(Integer.parseInt(resource.name()), call)
         : calls.cluster().ask(call);

@@ -1,9 +1,9 @@
 package io.gofka.client.admin;
 
-import java.util.Optional;
 import io.gofka.client.Setting;
 import io.gofka.common.ErrorCode;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**

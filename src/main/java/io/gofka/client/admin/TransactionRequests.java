@@ -162,7 +162,8 @@ final class TransactionRequests implements TransactionCalls {
               .map(response -> found.addAll(open(response)))
               .mapEmpty();
     }
-    return unlessSilent(done.map(found), fault -> fault.leading(partitions).causing(UNEXAMINED));
+    return unlessSilent(done.map(found), fault -> fault.leading(partitions).causing(UNEXAMINED))
+        .recover(cause -> Future.failedFuture(explained(cause)));
   }
 
   private static Call<DescribeProducersResponse> describeProducers(List<TopicPartition> batch) {

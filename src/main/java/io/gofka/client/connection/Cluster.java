@@ -192,6 +192,19 @@ public final class Cluster {
   }
 
   /**
+   * As {@link #ask}. If the node refuses because it isn't the controller, as brokers with ZooKeeper
+   * do, the request goes to the controller.
+   */
+  public <R extends ApiMessage> Future<R> askAnyThenController(Call<R> call) {
+    return ask(call)
+        .compose(
+            answer ->
+                ControllerAnswers.isNotController(answer)
+                    ? askController(call)
+                    : Future.succeededFuture(answer));
+  }
+
+  /**
    * Repeats what fails with a temporary {@link ClientException}, until the time-out of one request
    * has passed.
    */

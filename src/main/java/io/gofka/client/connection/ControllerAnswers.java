@@ -12,6 +12,7 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
 import io.gofka.protocol.message.ElectLeadersResponse;
+import io.gofka.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
 import java.util.stream.Stream;
@@ -41,7 +42,11 @@ final class ControllerAnswers {
       return altered.results().stream().map(AlterUserScramCredentialsResult::errorCode);
     }
     if (response instanceof ElectLeadersResponse elected) {
-      return Stream.of(elected.errorCode());
+      return Stream.concat(
+          Stream.of(elected.errorCode()),
+          elected.replicaElectionResults().stream()
+              .flatMap(topic -> topic.partitionResult().stream())
+              .map(PartitionResult::errorCode));
     }
     if (response instanceof AlterPartitionReassignmentsResponse altered) {
       return Stream.of(altered.errorCode());

@@ -14,6 +14,12 @@ public final class Failures {
     return cause instanceof ClientException failure && failure.kind().isDenied();
   }
 
+  /** Whether a request was not sent, because the node lacks its API or the necessary version. */
+  public static boolean isUnsupported(Throwable cause) {
+    return original(cause) instanceof ClientException failure
+        && failure.kind() == ClientException.Kind.UNSUPPORTED;
+  }
+
   /** Leaves what users see already as it is, and bugs, too. */
   public static Throwable toUser(Throwable cause) {
     return toUser(cause, null);

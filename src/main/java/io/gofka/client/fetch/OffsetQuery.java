@@ -1,7 +1,5 @@
 package io.gofka.client.fetch;
 
-import java.util.LinkedHashMap;
-import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
@@ -16,17 +14,12 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
-import io.gofka.protocol.message.ListOffsetsRequest;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.gofka.protocol.message.ListOffsetsResponse;
-import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
-import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,7 +170,8 @@ final class OffsetQuery {
     Map<TopicPartition, Integer> epochs = new LinkedHashMap<>();
     layouts.forEach(layout -> epochs.put(layout.partition(), layout.leaderEpoch()));
     int waitMs = skipsUnreadable ? UNREADABLE_AFTER_MS : bucketWaitMs();
-    return new LeaderOffsets.Question(epochs.keySet(), epochs::get, timestamp, readCommitted, waitMs)
+    return new LeaderOffsets.Question(
+            epochs.keySet(), epochs::get, timestamp, readCommitted, waitMs)
         .ask(connections, leader)
         .map(
             answer -> {

@@ -138,7 +138,7 @@ public final class CoordinatorLink {
           error,
           (keyType == GROUP ? "group " : "transactional id ")
               + key
-              + " has no coordinator now: "
+              + (error.retriable() ? " has no coordinator now: " : ": ")
               + error);
     }
     cluster.onNode(found.nodeId(), new HostPort(found.host(), found.port()));

@@ -1,17 +1,12 @@
 package io.gofka.dashboard.remote;
 
-import java.util.List;
 import io.gofka.client.admin.DescribedDirectory;
-import io.gofka.client.admin.AdminCalls;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.report.ReportedDisk;
-import io.gofka.protocol.message.DescribeLogDirsRequest;
-import io.gofka.protocol.message.DescribeLogDirsResponse;
-import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -40,8 +35,7 @@ final class PolledDisks {
     long pauseMs =
         Math.min(Poll.SLOW_MS, Math.max(LEAST_PAUSE_MS, (long) sizes.size() * MS_PER_REPLICA));
     return poll.every(
-        pauseMs,
-        () -> source.read(parts -> parts.directories().of(brokerId)).map(this::onAnswer));
+        pauseMs, () -> source.read(parts -> parts.directories().of(brokerId)).map(this::onAnswer));
   }
 
   private Void onAnswer(List<DescribedDirectory> directories) {

@@ -1,16 +1,12 @@
 package io.gofka.dashboard.remote;
 
-import io.gofka.client.fetch.LeaderOffsets.Question;
-import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.connection.Fault;
+import io.gofka.client.fetch.LeaderOffsets;
+import io.gofka.client.fetch.LeaderOffsets.Question;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.Gap;
-import io.gofka.protocol.message.ListOffsetsRequest;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.gofka.protocol.message.ListOffsetsResponse;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;

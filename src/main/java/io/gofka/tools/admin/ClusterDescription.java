@@ -21,6 +21,11 @@ public record ClusterDescription(String clusterId, Quorum quorum, List<Node> nod
   public record Quorum(OptionalInt leaderId, int term, long highWatermark) {
     /** While no controller answers. */
     public static final Quorum UNKNOWN = new Quorum(OptionalInt.empty(), -1, -1);
+
+    /** False also with ZooKeeper, where only the controller's id is known. */
+    public boolean isKnown() {
+      return term >= 0;
+    }
   }
 
   /**

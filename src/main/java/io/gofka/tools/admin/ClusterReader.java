@@ -6,6 +6,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -19,6 +20,8 @@ import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
+import io.gofka.protocol.message.MetadataRequest;
+import io.gofka.protocol.message.MetadataResponse;
 import io.gofka.tools.admin.ClusterDescription.Broker;
 import io.gofka.tools.admin.ClusterDescription.Controller;
 import io.gofka.tools.admin.ClusterDescription.Node;
@@ -28,9 +31,12 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Describes the nodes of a cluster, at a broker's listener or at a controller's. */
 public final class ClusterReader {
@@ -49,9 +55,16 @@ public final class ClusterReader {
     return cluster.loop().uniWithCause(this::read);
   }
 
+  /** The same; with ZooKeeper, only the brokers and the id of the controller. */
+  public Uni<ClusterDescription> describeWithAnyController() {
+    return describe()
+        .onFailure(Failures::isUnsupported)
+        .recoverWithUni(() -> cluster.loop().uniWithCause(this::readWithZooKeeper));
+  }
+
   /**
-   * The same. While no controller answers, only the brokers are described, as one of them knows
-   * them; the quorum is {@link Quorum#UNKNOWN}.
+   * As {@link #describe}. While no controller answers, only the brokers are described, as one of
+   * them knows them; the quorum is {@link Quorum#UNKNOWN}.
    */
   public Uni<Partial<ClusterDescription>> describeAsKnown() {
     return cluster
@@ -73,16 +86,94 @@ public final class ClusterReader {
                                 })));
   }
 
-  /** The brokers by id, also the fenced brokers. It needs no controller and no permission. */
+  /**
+   * As {@link #describeAsKnown}. Only the brokers are described also if the cluster has ZooKeeper,
+   * or if the user may not describe the cluster.
+   */
+  public Uni<Partial<ClusterDescription>> describeAsAllowed() {
+    return describeAsKnown()
+        .onFailure(Failures::isUnsupported)
+        .recoverWithUni(
+            lacking ->
+                withoutQuorum(
+                    this::readWithZooKeeper,
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "the metadata log is unknown: the brokers have no DescribeQuorum, which needs"
+                        + " Kafka 3.3 without ZooKeeper"))
+        .onFailure(ClusterReader::isDenied)
+        .recoverWithUni(
+            denied ->
+                withoutQuorum(
+                    this::readBrokers,
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    "the controllers and the nodes' names are unknown: this user lacks Describe on"
+                        + " the cluster"));
+  }
+
+  private static boolean isDenied(Throwable failure) {
+    return Failures.original(failure) instanceof ApiException refused
+        && refused.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+  }
+
+  private Uni<Partial<ClusterDescription>> withoutQuorum(
+      Supplier<Future<ClusterDescription>> question, ErrorCode code, String why) {
+    var faults = List.of(new Fault(code, why, Set.of()));
+    return cluster.loop().uniWithCause(() -> question.get().map(it -> new Partial<>(it, faults)));
+  }
+
+  /** Only with ZooKeeper does Metadata name the real controller. */
+  private Future<ClusterDescription> readWithZooKeeper() {
+    return metadata()
+        .map(
+            answer -> {
+              ClusterDescription brokers = onlyBrokers(answer);
+              int id = answer.controllerId();
+              var quorum = new Quorum(id < 0 ? OptionalInt.empty() : OptionalInt.of(id), -1, -1);
+              return new ClusterDescription(brokers.clusterId(), quorum, brokers.nodes());
+            })
+        .onSuccess(this::updateAddresses);
+  }
+
+  /**
+   * The brokers by id; from Kafka 4.0 on, also the fenced brokers. It needs no controller and no
+   * permission.
+   */
   public Uni<List<Node>> brokers() {
     return cluster
         .loop()
         .uniWithCause(
-            () ->
-                describeCluster(BROKERS)
-                    .map(ClusterReader::onlyBrokers)
-                    .onSuccess(this::updateAddresses)
-                    .map(ClusterDescription::nodes));
+            () -> readBrokers().onSuccess(this::updateAddresses).map(ClusterDescription::nodes));
+  }
+
+  private Future<ClusterDescription> readBrokers() {
+    return describeCluster(BROKERS)
+        .map(ClusterReader::onlyBrokers)
+        .recover(
+            cause ->
+                Failures.isUnsupported(cause)
+                    ? metadata().map(ClusterReader::onlyBrokers)
+                    : Future.failedFuture(cause));
+  }
+
+  private Future<MetadataResponse> metadata() {
+    return cluster.askOnce(Call.of(new MetadataRequest().allowAutoTopicCreation(false)));
+  }
+
+  private static ClusterDescription onlyBrokers(MetadataResponse metadata) {
+    var cluster =
+        new DescribeClusterResponse()
+            .clusterId(Objects.requireNonNullElse(metadata.clusterId(), ""));
+    for (var broker : metadata.brokers()) {
+      cluster
+          .brokers()
+          .add(
+              new DescribeClusterBroker()
+                  .brokerId(broker.nodeId())
+                  .host(broker.host())
+                  .port(broker.port())
+                  .rack(broker.rack()));
+    }
+    return onlyBrokers(cluster);
   }
 
   private static ClusterDescription onlyBrokers(DescribeClusterResponse cluster) {
@@ -130,7 +221,12 @@ public final class ClusterReader {
             () ->
                 cluster
                     .askOnce(Call.of(request))
-                    .map(response -> GofkaField.in(response.unknownTaggedFields())));
+                    .map(response -> GofkaField.in(response.unknownTaggedFields()))
+                    .recover(
+                        cause ->
+                            Failures.isUnsupported(cause)
+                                ? Future.succeededFuture(Optional.empty())
+                                : Future.failedFuture(cause)));
   }
 
   private void updateAddresses(ClusterDescription description) {

@@ -1,7 +1,7 @@
 package io.gofka.tools.admin;
 
-import io.gofka.client.admin.DescribedDirectory;
 import io.gofka.client.admin.AdminCalls;
+import io.gofka.client.admin.DescribedDirectory;
 import io.gofka.client.admin.LogDirectories;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
@@ -16,7 +16,6 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.Reassignable
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
-import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.gofka.protocol.message.ElectLeadersResponse;
@@ -97,7 +96,7 @@ public final class PartitionAdmin {
         .uniWithCause(
             () ->
                 cluster
-                    .ask(
+                    .askAnyThenController(
                         Call.of(
                             new ListPartitionReassignmentsRequest()
                                 .topics(null)
@@ -144,7 +143,8 @@ public final class PartitionAdmin {
             .topics(List.copyOf(topics.values()));
     return cluster
         .loop()
-        .uniWithCause(() -> cluster.ask(Call.of(request)).map(PartitionAdmin::refusedMoves));
+        .uniWithCause(
+            () -> cluster.askAnyThenController(Call.of(request)).map(PartitionAdmin::refusedMoves));
   }
 
   private static Map<TopicPartition, ApiException> refusedMoves(
@@ -183,7 +183,7 @@ public final class PartitionAdmin {
         .uniWithCause(
             () ->
                 cluster
-                    .ask(
+                    .askAnyThenController(
                         new Call<>(
                             ApiKey.ELECT_LEADERS,
                             version -> version >= 1 ? request.electionType(PREFERRED) : request,

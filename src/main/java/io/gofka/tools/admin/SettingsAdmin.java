@@ -1,12 +1,11 @@
 package io.gofka.tools.admin;
 
-import java.util.Optional;
-import io.gofka.client.admin.TopicSettings;
-import io.gofka.client.admin.ResourceSettings;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.admin.AdminParts;
+import io.gofka.client.admin.ResourceSettings;
+import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
@@ -18,6 +17,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Operations on settings that {@link io.gofka.client.Admin} lacks. */
 public final class SettingsAdmin {
@@ -63,7 +63,7 @@ public final class SettingsAdmin {
     var call =
         new Call<>(
             ApiKey.LIST_CONFIG_RESOURCES, SettingsAdmin::groups, ListConfigResourcesResponse.class);
-    return cluster.loop().uni(() -> cluster.ask(call).map(SettingsAdmin::names));
+    return cluster.loop().uniWithCause(() -> cluster.ask(call).map(SettingsAdmin::names));
   }
 
   private static ListConfigResourcesRequest groups(int version) {

@@ -1,6 +1,5 @@
 package io.gofka.tools.admin;
 
-import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.Admin;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Plan;
@@ -13,6 +12,7 @@ import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Fault;
+import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.fetch.RawBatches;
 import io.gofka.client.fetch.RawFetcher;

@@ -58,7 +58,7 @@ public record Cancellation(int moves, Set<Integer> unreached, List<String> remov
   private static Uni<Cleared> removeThrottles(Tools tools, boolean onlyOfRuns) {
     return tools
         .nodes()
-        .describe()
+        .describeWithAnyController()
         .chain(
             cluster ->
                 tools

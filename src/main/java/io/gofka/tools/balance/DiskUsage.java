@@ -1,9 +1,7 @@
 package io.gofka.tools.balance;
 
 import io.gofka.client.admin.DescribedDirectory;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -40,7 +40,7 @@ public record Survey(
   public static Uni<Survey> of(Tools tools, Goal goal) {
     return tools
         .nodes()
-        .describe()
+        .describeWithAnyController()
         .chain(
             cluster ->
                 Uni.combine()

@@ -88,8 +88,13 @@ public record ClusterState(
    * Something that could not be read.
    *
    * @param name of a resource, or a pattern whose list is incomplete; empty for the whole kind
+   * @param unsupported whether this release of Kafka tells it to no client
    */
-  public record Gap(Kind kind, Optional<String> name, String reason) {
+  public record Gap(Kind kind, Optional<String> name, String reason, boolean unsupported) {
+    public Gap(Kind kind, Optional<String> name, String reason) {
+      this(kind, name, reason, false);
+    }
+
     public String message() {
       return name.map(it -> kind.noun() + " " + it).orElse(kind.section())
           + " can't be read: "

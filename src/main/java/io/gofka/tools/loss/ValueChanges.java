@@ -1,22 +1,14 @@
 package io.gofka.tools.loss;
 
-import io.gofka.client.admin.TopicSettings;
-import io.gofka.client.admin.DescribedSetting.Synonym;
-import io.gofka.client.admin.DescribedSetting;
-import io.gofka.client.Setting.Source;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
-import io.gofka.client.connection.Call;
+import io.gofka.client.Setting.Source;
+import io.gofka.client.admin.DescribedSetting;
+import io.gofka.client.admin.DescribedSetting.Synonym;
+import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.value.NamedResource;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
-import io.gofka.protocol.message.DescribeConfigsRequest;
-import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
-import io.gofka.protocol.message.DescribeConfigsResponse;
-import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
-import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
-import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -77,7 +69,8 @@ record ValueChanges(NamedResource resource, Map<String, String> set, Set<String>
         .intoLists()
         .of(TOPICS_PER_REQUEST)
         .onItem()
-        .transformToUniAndConcatenate(some -> tools.settings().ofTopics(some, TopicRisks.SETTINGS, broker()))
+        .transformToUniAndConcatenate(
+            some -> tools.settings().ofTopics(some, TopicRisks.SETTINGS, broker()))
         .onItem()
         .transformToIterable(answers -> answers)
         .map(this::values)

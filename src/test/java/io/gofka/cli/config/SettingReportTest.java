@@ -38,7 +38,8 @@ class SettingReportTest {
   void secretsAreHiddenAndReadOnlySettingsMarked() {
     Setting told = new Setting(Optional.empty(), Source.FILE, "Of the key.");
     new SettingReport(
-            "broker 1", Map.of("ssl.key.password", new DescribedSetting(told, true, true, List.of())))
+            "broker 1",
+            Map.of("ssl.key.password", new DescribedSetting(told, true, true, List.of())))
         .print(List.of(), false, false, new PrintWriter(out));
     assertEquals(
         """

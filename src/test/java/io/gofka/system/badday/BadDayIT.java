@@ -6,6 +6,7 @@ import io.gofka.support.Hang;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.system.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class BadDayIT {
     try (var cluster = new DamagedCluster(situation, files)) {
       cluster.start();
       for (var paragraphs :
-          List.of(Step.paragraphs(Step.COMMANDS, Step.ROUTES), Step.paragraphs(Step.FAULTS))) {
+          List.of(BadDaySteps.harmless(), BadDaySteps.paragraphs(BadDaySteps.FAULTS))) {
         List<Future<List<String>>> running =
             paragraphs.stream()
                 .map(steps -> threads.submit(() -> differences(cluster, situation, steps)))
@@ -86,10 +87,10 @@ class BadDayIT {
     List<String> wrong = new ArrayList<>();
     for (Step step : steps.stream().filter(each -> !each.isLocal()).toList()) {
       String answer = cluster.run(step.line());
-      if (!step.accepts(situation, answer)) {
+      if (!step.accepts(answer, situation.word())) {
         wrong.add(
             "%s%n  expected: %s%n  answered: %s"
-                .formatted(step.line(), step.outcome(situation).orElseThrow(), answer));
+                .formatted(step.line(), step.outcome(situation.word()).orElseThrow(), answer));
       }
     }
     return wrong;

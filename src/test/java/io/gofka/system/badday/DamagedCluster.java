@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
 import io.gofka.system.KafkaClients;
+import io.gofka.system.Step;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;

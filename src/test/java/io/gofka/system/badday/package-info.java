@@ -3,7 +3,7 @@
  *
  * <p>{@link io.gofka.system.badday.Situation} lists what can be missing, and {@link
  * io.gofka.system.badday.DamagedCluster} what the cluster contains. The files in this package's
- * resource folder say what each command and route must answer; {@link io.gofka.system.badday.Step}
- * has their format.
+ * resource folder say what each command and route must answer; {@link io.gofka.system.Step} has
+ * their format.
  */
 package io.gofka.system.badday;

@@ -26,13 +26,18 @@ final class Answers {
    * @param onRefused gets the reason
    */
   static void tolerateRefusal(Runnable calls, Consumer<String> onRefused) {
+    catchRefusal(calls, refusal -> onRefused.accept(refusal.getMessage()));
+  }
+
+  /** The same, for a caller that needs the refusal itself. */
+  static void catchRefusal(Runnable calls, Consumer<RuntimeException> onRefused) {
     try {
       calls.run();
     } catch (GofkaException | RegistryException failure) {
       if (!isRefusal(failure)) {
         throw failure;
       }
-      onRefused.accept(failure.getMessage());
+      onRefused.accept(failure);
     }
   }
 

@@ -7,6 +7,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Setting;
 import io.gofka.client.admin.DescribedSetting;
 import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.value.TopicNames;
 import io.gofka.common.ErrorCode;
@@ -115,8 +116,12 @@ final class StateReader {
 
   private void readKind(Kind kind, Runnable reading) {
     if (file.concerns(kind)) {
-      Answers.tolerateRefusal(reading, reason -> gaps.add(new Gap(kind, Optional.empty(), reason)));
+      Answers.catchRefusal(reading, refusal -> gap(kind, Optional.empty(), refusal));
     }
+  }
+
+  private void gap(Kind kind, Optional<String> name, RuntimeException refusal) {
+    gaps.add(new Gap(kind, name, refusal.getMessage(), Failures.isUnsupported(refusal)));
   }
 
   private void gap(Kind kind, String name, String reason) {
@@ -277,12 +282,13 @@ final class StateReader {
     names.addAll(file.owns().names(Kind.GROUPS));
     List<String> prefixes = file.owns().prefixes(Kind.GROUPS);
     if (!prefixes.isEmpty()) {
-      Answers.tolerateRefusal(
+      Answers.catchRefusal(
           () ->
               await(tools.settings().configuredGroups()).stream()
                   .filter(name -> file.owns().covers(Kind.GROUPS, name))
                   .forEach(names::add),
-          reason -> prefixes.forEach(prefix -> gap(Kind.GROUPS, prefix + "*", reason)));
+          refusal ->
+              prefixes.forEach(prefix -> gap(Kind.GROUPS, Optional.of(prefix + "*"), refusal)));
     }
     for (String name : names) {
       Answers.tolerateRefusal(

@@ -38,12 +38,12 @@ public final class Export {
   }
 
   /**
-   * @param state without gaps
+   * @param state without gaps in the selection
    * @param selection the resources to export
    * @param owns what the file declares as its own
    */
   public static ClusterFile of(ClusterState state, Ownership selection, Ownership owns) {
-    if (!state.gaps().isEmpty()) {
+    if (state.gaps().stream().anyMatch(gap -> !selection.of(gap.kind()).isEmpty())) {
       throw new IllegalStateException("an export would lack resources: " + state.gaps());
     }
     Export export = new Export(selection);

@@ -1,23 +1,18 @@
 package io.gofka.tools.doctor.cluster;
 
-import static java.util.stream.Collectors.toList;
-import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.groupingBy;
-import io.gofka.client.fetch.LeaderOffsets;
-import io.gofka.client.connection.Call;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.fetch.LeaderOffsets;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.message.ListOffsetsRequest;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.gofka.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.gofka.system.badday;
+package io.gofka.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,12 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /**
  * A command line or an HTTP request, with what it must answer in each situation.
@@ -31,35 +32,51 @@ import java.util.stream.Stream;
  * White space counts as one space. A request may have a JSON body behind its path. The steps of one
  * paragraph run one after the other, and paragraphs run side by side.
  *
- * @param outcomes by the word of a {@link Situation}, {@code usually} or {@code local}
+ * @param outcomes by the word of a situation, {@code usually} or {@code local}
  */
-record Step(String line, Map<String, String> outcomes) {
-  static final Path FOLDER = Path.of("src/test/resources/io/gofka/system/badday");
-  static final String COMMANDS = "commands.txt";
-  static final String ROUTES = "routes.txt";
-
-  /** Its steps damage the cluster further, so they run last. */
-  static final String FAULTS = "faults.txt";
-
+public record Step(String line, Map<String, String> outcomes) {
   private static final String USUALLY = "usually";
   private static final String LOCAL = "local";
 
-  boolean isCommand() {
+  public boolean isCommand() {
     return line.equals("gofka") || line.startsWith("gofka ");
   }
 
+  /** The command's name without its arguments, such as {@code gofka topics create}. */
+  public String commandIn(CommandLine root) {
+    CommandLine command = root;
+    for (String word : Stream.of(line.split(" ", -1)).skip(1).toList()) {
+      if (!command.getSubcommands().containsKey(word)) {
+        break;
+      }
+      command = command.getSubcommands().get(word);
+    }
+    return command.getCommandSpec().qualifiedName();
+  }
+
+  /**
+   * @param route such as {@code GET /topics/{topic}}
+   */
+  public boolean requests(String route) {
+    return line.matches(route.replaceAll("\\{\\w+}", "[^/? ]+") + "([? ].*)?");
+  }
+
   /** Whether the step uses no running cluster, and isn't run. */
-  boolean isLocal() {
+  public boolean isLocal() {
     return outcomes.containsKey(LOCAL);
   }
 
-  Optional<String> outcome(Situation situation) {
-    return Optional.ofNullable(outcomes.getOrDefault(situation.word(), outcomes.get(USUALLY)));
+  /** The outcome for the first of these words that has an outcome, or else the usual outcome. */
+  public Optional<String> outcome(String... words) {
+    return Stream.concat(Stream.of(words), Stream.of(USUALLY))
+        .filter(outcomes::containsKey)
+        .findFirst()
+        .map(outcomes::get);
   }
 
   /** Whether an answer, which begins with the exit code or status, is the expected outcome. */
-  boolean accepts(Situation situation, String answer) {
-    String[] expected = outcome(situation).orElseThrow().split(" ", 2);
+  public boolean accepts(String answer, String... words) {
+    String[] expected = outcome(words).orElseThrow().split(" ", 2);
     String text = answer.replaceAll("\\s+", " ") + " ";
     int at = text.startsWith(expected[0] + " ") ? 0 : -1;
     for (String part :
@@ -69,27 +86,26 @@ record Step(String line, Map<String, String> outcomes) {
     return at >= 0;
   }
 
-  static List<Step> all() {
-    return paragraphs(COMMANDS, ROUTES, FAULTS).stream().flatMap(List::stream).toList();
-  }
-
-  static List<List<Step>> paragraphs(String... files) {
-    return Stream.of(files)
+  /**
+   * @param words of all situations
+   */
+  public static List<List<Step>> paragraphs(Stream<Path> files, Set<String> words) {
+    return files
         .flatMap(file -> Stream.of(read(file).split("\\R\\R+", -1)))
-        .map(Step::parse)
+        .map(paragraph -> parse(paragraph, words))
         .filter(steps -> !steps.isEmpty())
         .toList();
   }
 
-  private static String read(String file) {
+  private static String read(Path file) {
     try {
-      return Files.readString(FOLDER.resolve(file), UTF_8);
+      return Files.readString(file, UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
   }
 
-  private static List<Step> parse(String paragraph) {
+  private static List<Step> parse(String paragraph, Set<String> words) {
     List<Step> steps = new ArrayList<>();
     for (String line : paragraph.lines().filter(each -> !each.startsWith("#")).toList()) {
       if (!line.startsWith(" ")) {
@@ -98,9 +114,7 @@ record Step(String line, Map<String, String> outcomes) {
       }
       String[] parts = line.strip().split(": ", 2);
       for (String word : parts[0].split(", ", -1)) {
-        if (!word.equals(USUALLY)
-            && !word.equals(LOCAL)
-            && Arrays.stream(Situation.values()).noneMatch(each -> each.word().equals(word))) {
+        if (!word.equals(USUALLY) && !word.equals(LOCAL) && !words.contains(word)) {
           throw new AssertionError("There is no situation '" + word + "': " + line);
         }
         steps.get(steps.size() - 1).outcomes.put(word, parts[1]);

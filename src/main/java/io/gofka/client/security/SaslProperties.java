@@ -203,7 +203,8 @@ public final class SaslProperties {
     long totalMs = connectMs + readMs;
     TokenEndpoint endpoint =
         new TokenEndpoint(
-            new IssuerHttp(new IssuerHttp.Limits(connectMs, readMs, totalMs, Secrets.MAX_BYTES)),
+            IssuerHttp.forClientCredentials(
+                new IssuerHttp.Limits(connectMs, readMs, totalMs, Secrets.MAX_BYTES)),
             IssuerRequest.post(url.toString(), form),
             encodes ? URLEncoder.encode(id, UTF_8) : id,
             encodes ? URLEncoder.encode(secret, UTF_8) : secret,

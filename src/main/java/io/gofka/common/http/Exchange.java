@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.gofka.common.HostNames;
 import io.gofka.common.http.IssuerFailure.Kind;
 import io.gofka.common.http.Routes.Route;
+import io.gofka.common.tls.FileTls;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -33,11 +35,17 @@ final class Exchange {
 
   private static final long LOOKUP_PAUSE_MS = 100;
 
+  private static final int PROXY_DEMANDS_LOGIN = 407;
+
+  /** What a {@link JdkRequest} needs. */
+  record Jdk(JdkUse use, Variables variables, Optional<FileTls> tls) {}
+
   private final Vertx vertx;
   private final HttpClient client;
   private final IssuerRequest request;
   private final List<Route> routes;
   private final IssuerHttp.Limits limits;
+  private final Jdk jdk;
   private final HostNames names;
 
   private final Promise<Integer> status = Promise.promise();
@@ -54,12 +62,14 @@ final class Exchange {
       HttpClient client,
       IssuerRequest request,
       List<Route> routes,
-      IssuerHttp.Limits limits) {
+      IssuerHttp.Limits limits,
+      Jdk jdk) {
     this.vertx = vertx;
     this.client = client;
     this.request = request;
     this.routes = routes;
     this.limits = limits;
+    this.jdk = jdk;
     this.names = new HostNames(vertx);
   }
 
@@ -93,11 +103,47 @@ final class Exchange {
   private void tryNextRoute() {
     if (needsConnection() && tried < routes.size()) {
       Route route = routes.get(tried++);
-      Future.succeededFuture(route)
-          .compose(this::options)
-          .compose(client::request)
-          .onComplete(open -> onConnected(route, open), cause -> onFailed(route, cause));
+      if (jdk.use().goesFirst(route, jdk.variables())) {
+        connectByJdk(route);
+      } else {
+        Future.succeededFuture(route)
+            .compose(this::options)
+            .compose(client::request)
+            .onComplete(open -> onConnected(route, open), cause -> onNotConnected(route, cause));
+      }
     }
+  }
+
+  private void onNotConnected(Route route, Throwable cause) {
+    if (needsConnection()
+        && jdk.use().takesOver(route, IssuerFailure.of(cause).demandsProxyLogin())) {
+      connectByJdk(route);
+    } else {
+      onFailed(route, cause);
+    }
+  }
+
+  private void connectByJdk(Route route) {
+    JdkRequest open = new JdkRequest(request, route, jdk.tls(), limits);
+    status.future().onComplete(done -> open.close());
+    onLoop(open.connect())
+        .onComplete(
+            connected -> {
+              if (needsConnection()) {
+                use(route);
+                onLoop(open.send()).onComplete(this::read, status::tryFail);
+              }
+            },
+            cause -> onFailed(route, cause));
+  }
+
+  private <T> Future<T> onLoop(CompletionStage<T> ofOtherThread) {
+    return Future.fromCompletionStage(ofOtherThread, vertx.getOrCreateContext());
+  }
+
+  private void use(Route route) {
+    used = Optional.of(route);
+    after(limits.answerMs(), this::giveUp);
   }
 
   /** A proxy looks the provider's name up itself. */
@@ -133,24 +179,40 @@ final class Exchange {
       open.exceptionHandler(unused -> {}).connection().close();
       return;
     }
-    used = Optional.of(route);
-    after(limits.answerMs(), this::giveUp);
-    request.form().map(open::send).orElseGet(open::send).onComplete(this::read, status::tryFail);
+    use(route);
+    request
+        .form()
+        .map(open::send)
+        .orElseGet(open::send)
+        .onComplete(response -> read(route, response), status::tryFail);
   }
 
-  private void read(HttpClientResponse response) {
+  private void read(Route route, HttpClientResponse response) {
+    // Plain HTTP has no tunnel, so the proxy answers the request itself.
+    if (response.statusCode() == PROXY_DEMANDS_LOGIN && jdk.use().takesOver(route, true)) {
+      response.exceptionHandler(unused -> {});
+      used = Optional.empty();
+      connectByJdk(route);
+      return;
+    }
     response
         .exceptionHandler(status::tryFail)
         .endHandler(end -> status.tryComplete(response.statusCode()))
-        .handler(
-            part -> {
-              if (body.length() + (long) part.length() > limits.maxBytes()) {
-                String reason = "it answers with more than " + limits.maxBytes() + " bytes";
-                status.tryFail(new IssuerFailure(Kind.TOO_LARGE, reason, false));
-              } else {
-                body.appendBuffer(part);
-              }
-            });
+        .handler(this::append);
+  }
+
+  private void read(JdkRequest.Response response) {
+    append(response.body());
+    status.tryComplete(response.status());
+  }
+
+  private void append(Buffer part) {
+    if (body.length() + (long) part.length() > limits.maxBytes()) {
+      String reason = "it answers with more than " + limits.maxBytes() + " bytes";
+      status.tryFail(new IssuerFailure(Kind.TOO_LARGE, reason, false));
+    } else {
+      body.appendBuffer(part);
+    }
   }
 
   private void onFailed(Route route, Throwable cause) {

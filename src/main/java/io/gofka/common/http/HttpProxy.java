@@ -143,6 +143,10 @@ public record HttpProxy(
     return List.of(list.toLowerCase(Locale.ROOT).split("[,|\\s]+"));
   }
 
+  boolean isSocks() {
+    return address.filter(it -> it.getScheme().equals("socks5")).isPresent();
+  }
+
   public static boolean isLoopback(String host) {
     return host.matches("localhost|127[.\\d]+|\\[::1]");
   }

@@ -39,6 +39,11 @@ public final class IssuerFailure extends RuntimeException {
         TlsFailure.lacksCa(cause));
   }
 
+  /** Whether a proxy has refused a tunnel for lack of a login that it accepts. */
+  boolean demandsProxyLogin() {
+    return getMessage().startsWith("status 407");
+  }
+
   IssuerFailure on(Routes.Route route) {
     return new IssuerFailure(kind, getMessage() + " (" + route + ")", lacksCa);
   }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLContext;
 /**
  * Sends requests to an identity provider. Time and size of an answer are bounded. Redirects are not
  * followed, so a secret goes to no other address. A request is never repeated, because a refresh
- * token may work only once.
+ * token may work only once; the exception is {@link #forClientCredentials}.
  *
  * <p>Of the {@link Routes}, the route of the last success is tried first. Can be used from any
  * thread.
@@ -41,6 +41,7 @@ public final class IssuerHttp {
 
   private final Limits limits;
   private final Routes routes;
+  private final JdkUse jdk;
   private volatile Optional<Route> proven = Optional.empty();
 
   public IssuerHttp(Limits limits) {
@@ -48,8 +49,26 @@ public final class IssuerHttp {
   }
 
   IssuerHttp(Limits limits, Routes routes) {
+    this(limits, routes, JdkUse.NEVER);
+  }
+
+  private IssuerHttp(Limits limits, Routes routes, JdkUse jdk) {
     this.limits = limits;
     this.routes = routes;
+    this.jdk = jdk;
+  }
+
+  /**
+   * For requests that may be sent twice, and so can be left to the JDK.
+   *
+   * @throws IllegalArgumentException when {@code gofka.token.jdk.http} is neither true nor false
+   */
+  public static IssuerHttp forClientCredentials(Limits limits) {
+    return forClientCredentials(limits, Routes.ofProcess());
+  }
+
+  static IssuerHttp forClientCredentials(Limits limits, Routes routes) {
+    return new IssuerHttp(limits, routes, JdkUse.of(routes.variables()));
   }
 
   /**
@@ -108,6 +127,12 @@ public final class IssuerHttp {
     List<Route> order =
         new ArrayList<>(routes.to(server.isSsl(), server.getHost(), server.getPort()));
     proven.filter(order::remove).ifPresent(first -> order.add(0, first));
-    return new Exchange(vertx, vertx.createHttpClient(options), request, order, limits);
+    return new Exchange(
+        vertx,
+        vertx.createHttpClient(options),
+        request,
+        order,
+        limits,
+        new Exchange.Jdk(jdk, routes.variables(), tls));
   }
 }

@@ -21,6 +21,20 @@ public record Variables(Map<String, String> environment, Properties properties) 
         .findFirst();
   }
 
+  /**
+   * Whether the first that isn't blank is {@code true}.
+   *
+   * @throws IllegalArgumentException when it is neither {@code true} nor {@code false}
+   */
+  public boolean isTrue(String... names) {
+    Variable found = first(names).orElse(new Variable("", "false"));
+    if (!found.value().matches("(?i)true|false")) {
+      throw new IllegalArgumentException(
+          "%s takes true or false; not '%s'".formatted(found.name(), found.value()));
+    }
+    return Boolean.parseBoolean(found.value());
+  }
+
   /** Stripped, because secrets from files often end with a line break; empty if it isn't set. */
   public String text(String name) {
     return (name.contains(".")

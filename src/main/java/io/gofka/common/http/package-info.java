@@ -23,6 +23,16 @@
  * For HTTPS through an HTTP proxy, the {@code Authenticator} is asked only with {@code
  * -Djdk.http.auth.tunneling.disabledSchemes=""}, as by Java itself.
  *
+ * <h2>Requests that the JDK sends</h2>
+ *
+ * <p>A client's request for a token goes through the JDK's {@code HttpURLConnection} if a proxy
+ * answers with the status 407, if a SOCKS 5 handshake fails, or with {@code -DsocksProxyVersion=4}.
+ * With {@code -Dgofka.token.jdk.http=true} or {@code GOFKA_TOKEN_JDK_HTTP=true}, it does so on
+ * every route but a proxy with TLS. The JDK then uses the program's {@code Authenticator}, or
+ * without one the login of the proxy's settings. It uses the default socket factory of {@code
+ * HttpsURLConnection} unless the JAAS options have {@code ssl.*}, and its default host name
+ * verifier.
+ *
  * <h2>Which proxy counts</h2>
  *
  * <p>A network in {@code NO_PROXY} matches only an endpoint that is an IP address. Loopback

@@ -9,7 +9,10 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -29,6 +32,9 @@ public final class TestProxy implements AutoCloseable {
   public final List<String> requests = new CopyOnWriteArrayList<>();
 
   public volatile Mode mode = Mode.TUNNEL;
+
+  /** In place of Basic, as in RFC 2069. */
+  public volatile boolean demandsDigest;
 
   private final Vertx vertx = TestVertx.create(new VertxOptions().setEventLoopPoolSize(1));
   private final NetClient client = vertx.createNetClient();
@@ -57,8 +63,10 @@ public final class TestProxy implements AutoCloseable {
 
   private void answer(HttpServerRequest request) {
     requests.add(request.method() + " " + request.uri());
-    String login = Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8));
-    if (!("Basic " + login).equals(request.getHeader("Proxy-Authorization"))) {
+    if (!hasLogin(request)) {
+      if (demandsDigest) {
+        request.response().putHeader("Proxy-Authenticate", "Digest realm=\"r\", nonce=\"n\"");
+      }
       request.response().setStatusCode(407).end();
     } else if (mode == Mode.REFUSE || !request.method().equals(HttpMethod.CONNECT)) {
       request.response().setStatusCode(403).end();
@@ -67,6 +75,26 @@ public final class TestProxy implements AutoCloseable {
       client
           .connect(targetPort, "127.0.0.1")
           .onSuccess(far -> request.toNetSocket().onSuccess(near -> join(near, far)));
+    }
+  }
+
+  private boolean hasLogin(HttpServerRequest request) {
+    String given = String.valueOf(request.getHeader("Proxy-Authorization"));
+    if (!demandsDigest) {
+      byte[] login = (USER + ":" + PASSWORD).getBytes(UTF_8);
+      return given.equals("Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    String uri = given.replaceFirst(".* uri=\"([^\"]*)\".*", "$1");
+    return given.contains(
+        md5(md5(USER + ":r:" + PASSWORD) + ":n:" + md5(request.method() + ":" + uri)));
+  }
+
+  private static String md5(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException missing) {
+      throw new AssertionError(missing);
     }
   }
 

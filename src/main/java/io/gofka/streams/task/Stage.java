@@ -37,12 +37,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** One operator in one task: where its records go, how far its time is, and what is due. */
 final class Stage implements OperatorContext {
   private record Edge(int output, Stage to, int port) {}
 
-  private record Trial(Origin origin, List<Element<?, ?>> results) {}
+  private static final class Trial {
+    final Origin origin;
+    final List<Element<?, ?>> results = new ArrayList<>();
+    int calls;
+
+    Trial(Origin origin) {
+      this.origin = origin;
+    }
+  }
 
   final Node node;
 
@@ -246,10 +255,10 @@ final class Stage implements OperatorContext {
   /** For a {@link DryRun}. */
   @SuppressWarnings("unchecked") // The description has checked the types.
   List<Element<?, ?>> resultsFor(List<Element<?, ?>> given, Origin origin) {
-    trial = new Trial(origin, new ArrayList<>());
+    trial = new Trial(origin);
     try {
       given.forEach(record -> operator.onRecord((Element<Object, Object>) record));
-      return trial.results();
+      return trial.results;
     } finally {
       trial = null;
     }
@@ -370,7 +379,7 @@ final class Stage implements OperatorContext {
   @Override
   public void emit(int output, Element<?, ?> record) {
     if (trial != null) {
-      trial.results().add(record);
+      trial.results.add(record);
       return;
     }
     for (Edge edge : edges) {
@@ -514,7 +523,7 @@ final class Stage implements OperatorContext {
 
   @Override
   public Origin origin() {
-    return trial == null ? task.step.input() : trial.origin();
+    return trial == null ? task.step.input() : trial.origin;
   }
 
   @Override
@@ -568,7 +577,12 @@ final class Stage implements OperatorContext {
 
   @Override
   public <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function) {
-    calls.add(record, () -> function.apply(record.value()));
+    Supplier<Uni<?>> call = () -> function.apply(record.value());
+    if (trial == null) {
+      calls.add(record, call);
+    } else {
+      emitIfAny(record, task.trialCalls.resultOf(trial.origin, node, trial.calls++, call));
+    }
   }
 
   /** The step of an entry that is due. */

@@ -51,7 +51,7 @@ final class StepRunner {
   boolean attempt(Step step) {
     Retry retry = retries.get(step.stage());
     boolean isRetry = retry != null && retry.identity().equals(step.identity());
-    if (isStopped || (isRetry && isWaiting(step.stage()))) {
+    if (isStopped || task.trialCalls.isAwaited() || (isRetry && isWaiting(step.stage()))) {
       return false;
     }
     retries.remove(step.stage());
@@ -105,6 +105,9 @@ final class StepRunner {
   private boolean onFailure(Step step, Throwable cause, Tries tries) {
     if (CodecFailures.causes(cause).anyMatch(HeldRecord.HeldException.class::isInstance)) {
       return true;
+    }
+    if (CodecFailures.causes(cause).anyMatch(TrialCalls.AwaitedException.class::isInstance)) {
+      return false;
     }
     if (cause instanceof Output.UnknownTopicException unknown) {
       String topic = unknown.getMessage();
@@ -236,6 +239,7 @@ final class StepRunner {
   private static boolean isTemporary(Throwable failure) {
     return failure instanceof Output.UnknownTopicException
         || failure instanceof HeldRecord.HeldException
+        || failure instanceof TrialCalls.AwaitedException
         || CodecFailures.isOutage(failure);
   }
 
@@ -294,7 +298,7 @@ final class StepRunner {
     return own + step.earlierInput().map(input -> ", which comes from " + place(input)).orElse("");
   }
 
-  private static String place(Origin record) {
+  static String place(Origin record) {
     return "offset %s of %s-%s".formatted(record.offset(), record.topic(), record.partition());
   }
 

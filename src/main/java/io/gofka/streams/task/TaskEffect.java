@@ -39,8 +39,13 @@ public sealed interface TaskEffect {
   /**
    * An input has a header of an application that writes it. The owner notes a new writer before the
    * task seals its next batch, and adds it to the next {@link InputBounds}.
+   *
+   * @param lead of the records that have had headers since the last such effect
    */
-  record HeaderRead(String topic, TimeHeader header) implements TaskEffect {}
+  record HeaderRead(String topic, TimeHeader header, WriterLead lead) implements TaskEffect {}
+
+  /** The task has gone on. The owner stores the doubt before the task seals its next batch. */
+  record Doubted(Doubt doubt) implements TaskEffect {}
 
   /**
    * All results before these times are committed.
@@ -57,12 +62,19 @@ public sealed interface TaskEffect {
 
   /** A call of {@code mapAsync}, to be made within its {@link CallLimits}. */
   final class Call implements TaskEffect {
-    private final Node node;
-    final CallQueue.Entry entry;
+    interface Caller {
+      /** On any thread. A function that returns {@code null} drops the record. */
+      Uni<?> call();
 
-    Call(Node node, CallQueue.Entry entry) {
+      void onAnswer(Object answer, Throwable cause);
+    }
+
+    private final Node node;
+    final Caller caller;
+
+    Call(Node node, Caller caller) {
       this.node = node;
-      this.entry = entry;
+      this.caller = caller;
     }
 
     Node node() {
@@ -71,7 +83,7 @@ public sealed interface TaskEffect {
 
     /** Subscribing calls the user's function. Hand the outcome to {@link Task#onAnswer}. */
     public Uni<Object> uni() {
-      return Uni.createFrom().deferred(entry::call);
+      return Uni.createFrom().deferred(caller::call);
     }
   }
 }

@@ -161,11 +161,11 @@ class DevIT {
     assertEquals(2, errorLines("--file=wrong.yaml").size());
   }
 
-  /** As people get them. */
+  /** As people get them, without the log's lines. */
   private List<String> errorLines(String... options) {
     ForkedProcess.Result result = startWith("--port=0 --http-port=0", options).await(LIMIT);
     assertEquals(1, result.exitCode(), result::all);
-    return result.err().lines().toList();
+    return result.err().lines().filter(line -> !line.matches("\\S+Z WARN .*")).toList();
   }
 
   private void assertFails(int exitCode, String cause, String option) {

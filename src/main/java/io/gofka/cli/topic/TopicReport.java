@@ -148,7 +148,7 @@ final class TopicReport {
         && reached.stream()
             .flatMap(topic -> topic.partitions().stream())
             .allMatch(partition -> partition.sizeBytes().isEmpty())) {
-      out.println("Sizes need Describe on the cluster.");
+      out.println("The brokers tell no sizes; that needs Describe on the cluster.");
     }
   }
 

@@ -85,6 +85,7 @@ public final class TransactionsCommand implements Callable<Integer> {
       if (failure instanceof GofkaException.AccessDenied) {
         connection.warn(
             "Transactions may be missing: the user lacks Describe on the cluster or on some transactional ids.");
+        connection.noteProblem();
       }
     }
     return found;

@@ -5,6 +5,7 @@ import io.gofka.client.Setting.Source;
 import io.gofka.client.admin.DescribedSetting.Synonym;
 import io.gofka.client.connection.Call;
 import io.gofka.client.value.NamedResource;
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterConfigsRequest;
@@ -31,8 +32,36 @@ record SettingsReplacement(
     Collection<String> removed) {
 
   Future<Void> run(boolean validateOnly) {
+    boolean isShownLater = !validateOnly && resource.kind() == NamedResource.Kind.BROKER;
+    return calls
+        .repeat(
+            ApiKey.ALTER_CONFIGS,
+            () -> own().map(this::changed).compose(all -> send(all, validateOnly).map(all)))
+        .compose(sent -> isShownLater ? awaitShown(sent) : Future.succeededFuture());
+  }
+
+  /** A broker describes its old settings for a moment, which the next change would send back. */
+  private Future<Void> awaitShown(SortedMap<String, String> sent) {
     return calls.repeat(
-        ApiKey.ALTER_CONFIGS, () -> own().compose(before -> send(changed(before), validateOnly)));
+        ApiKey.ALTER_CONFIGS,
+        () ->
+            own()
+                .map(
+                    shown -> {
+                      if (!areSame(shown, sent)) {
+                        throw new ApiException(
+                            ErrorCode.REQUEST_TIMED_OUT,
+                            "the settings of %s are stored, but the broker shows other values"
+                                .formatted(resource));
+                      }
+                      return null;
+                    }));
+  }
+
+  private static boolean areSame(Map<String, Optional<String>> shown, Map<String, String> sent) {
+    return shown.keySet().equals(sent.keySet())
+        && sent.keySet().stream()
+            .allMatch(name -> shown.get(name).stream().allMatch(sent.get(name)::equals));
   }
 
   /**

@@ -170,7 +170,7 @@ class KafkaImagesIT {
     assertEquals("", container.output("kafka-topics --list --exclude-internal" + bootstrap));
   }
 
-  /** A client without permissions learns nothing, but that the node answers. */
+  /** A client without permissions learns only the brokers, as from Kafka. */
   @InLongRuns
   @Test
   void healthChecksNeedNoPermission() throws IOException {
@@ -179,7 +179,8 @@ class KafkaImagesIT {
             + address
             + "\nKAFKA_SUPER_USERS=User:ann"
             + "\nKAFKA_AUTHORIZER_CLASS_NAME=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-    assertEquals("", container.output("kafka-broker-api-versions" + bootstrap));
+    assertEquals(
+        address + " (id: 1 rack: null)", container.output("kafka-broker-api-versions" + bootstrap));
     assertEquals("", container.output("kafka-topics --list" + bootstrap));
     container.output("cub kafka-ready 1 30 -b " + address);
   }

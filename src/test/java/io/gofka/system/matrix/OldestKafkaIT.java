@@ -43,7 +43,6 @@ class OldestKafkaIT {
   /** This release replaces all settings of a broker at once, and hides the value of a throttle. */
   private static void assertOtherSettingsStay(Cell cell, Admin judge) throws Exception {
     assertAnswers("0 ", "", cell.run("gofka configs set broker 2 log.roll.ms=90000000"));
-    awaitOwnSettings(judge, Map.of("log.roll.ms", "90000000"));
     assertAnswers("0 ", "", cell.run("gofka configs set broker 2 " + SECRET + "=1000000"));
     awaitOwnSettings(judge, Map.of("log.roll.ms", "90000000", SECRET, "null"));
 

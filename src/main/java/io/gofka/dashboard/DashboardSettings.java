@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.proxy.ProxySettings;
 import java.util.Set;
 
 /**
@@ -12,7 +13,7 @@ import java.util.Set;
  * @param path below which the page is served too, such as {@code /kafka}; empty for none
  */
 public record DashboardSettings(
-    String selfNodeId, boolean commands, boolean chaos, Set<String> hosts, String path) {
+    String selfNodeId, boolean commands, boolean chaos, Set<String> hosts, String path, ProxySettings restProxy) {
   /**
    * Size of a command, over the socket or the HTTP API: a record of the usual largest size fits in.
    */

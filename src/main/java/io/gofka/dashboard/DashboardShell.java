@@ -118,6 +118,6 @@ final class DashboardShell {
         settings.hosts(),
         settings.path(),
         logins,
-        Optional.of(new ProxyProducer(context, producers::of)));
+        Optional.of(new ProxyProducer(context, settings.restProxy(), producers::of)));
   }
 }

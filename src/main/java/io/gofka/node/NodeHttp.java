@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.node.config.RestProxyKeys;
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
 import io.gofka.broker.api.cluster.HttpAddresses;
@@ -355,7 +356,7 @@ final class NodeHttp {
         allowsCommands(),
         config.get(NodeKeys.CHAOS_ENABLED),
         hosts,
-        config.find(NodeKeys.HTTP_PATH).orElse(""));
+        config.find(NodeKeys.HTTP_PATH).orElse(""), RestProxyKeys.read(config));
   }
 
   /** As people on this machine can open it. */

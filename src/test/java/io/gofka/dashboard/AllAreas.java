@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.proxy.ProxySettings;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
@@ -19,7 +20,7 @@ public final class AllAreas {
   private AllAreas() {}
 
   public static List<Call> calls(List<Area> areas) {
-    Call me = Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), ""));
+    Call me = Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT));
     return Stream.concat(Stream.of(me), areas.stream().flatMap(area -> area.calls().stream()))
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.admission;
 
+import java.util.Optional;
 import io.gofka.common.HeapShare;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.call.Caller;
@@ -97,9 +98,15 @@ public final class Admission {
       Caller caller,
       RequestKind kind,
       BiFunction<Buffer, Claim, Future<T>> work) {
+    return admit(request, caller, kind, new BodyLimit(kind.maxBodyBytes(), Optional.empty()), work);
+  }
+
+  /** The same for a route with a limit of its own. */
+  public <T> Future<T> admit(HttpServerRequest request, Caller caller, RequestKind kind, BodyLimit limit,
+      BiFunction<Buffer, Claim, Future<T>> work) {
     Claim claim = new Claim(budget, user(request, caller));
     return Future.succeededFuture()
-        .compose(start -> read(request, kind, claim))
+        .compose(start -> read(request, kind, limit, claim))
         .compose(body -> work.apply(body, claim))
         .andThen(done -> claim.release());
   }
@@ -116,14 +123,14 @@ public final class Admission {
     return length == null ? 0 : Long.parseLong(length);
   }
 
-  private Future<Buffer> read(HttpServerRequest request, RequestKind kind, Claim claim) {
-    if (kind.maxBodyBytes() == 0) {
+  private Future<Buffer> read(HttpServerRequest request, RequestKind kind, BodyLimit limit, Claim claim) {
+ if (limit.bytes() == 0) {
       claim.require(kind.bytesFor(0, budget));
       return Future.succeededFuture(Buffer.buffer());
     }
     long declaredBytes = declaredBytes(request);
-    kind.requireSize(declaredBytes);
-    claim.require(kind.bytesFor(declaredBytes, budget));
+    limit.require(declaredBytes);
+ claim.raiseTo(kind.bytesFor(declaredBytes, budget));
     Promise<Void> whole = Promise.promise();
     ConnectionGuard guard = ConnectionGuard.of(request);
     if (guard == null || !guard.isOpen()) {
@@ -138,8 +145,8 @@ public final class Admission {
         part -> {
           try {
             long bytes = Math.max(declaredBytes, body.length() + part.length());
-            kind.requireSize(bytes);
-            claim.require(kind.bytesFor(bytes, budget));
+            limit.require(bytes);
+ claim.raiseTo(kind.bytesFor(bytes, budget));
             body.appendBuffer(part);
           } catch (Refused refused) {
             whole.tryFail(refused);

@@ -15,7 +15,10 @@ public enum RequestKind {
   LOGIN(4 << 10),
   /** A call of the HTTP API, or a message of the bridge. */
   CALL(DashboardSettings.MAX_MESSAGE_BYTES),
-  /** Records for the REST Proxy. Their JSON is not parsed into objects. */
+  /**
+   * Records for the REST Proxy. Their JSON is not parsed into objects. The route has a {@link
+   * BodyLimit} of its own, which may be higher.
+   */
   RECORDS(DashboardSettings.MAX_MESSAGE_BYTES),
   /** The largest schema fits in, also when JSON escapes most of it. */
   SCHEMA(4 << 20);
@@ -27,6 +30,9 @@ public enum RequestKind {
 
   /** A body exists as bytes, as text, as fields, and as what is made of the fields. */
   private static final int COPIES_OF_BODY = 8;
+
+  /** A body of records exists as bytes, and a part of it also as records. */
+  private static final int COPIES_OF_RECORDS = 2;
 
   /** An object, a list, or an entry of either, once it is parsed. */
   private static final int BYTES_OF_VALUE = 80;
@@ -41,23 +47,21 @@ public enum RequestKind {
     return maxBodyBytes;
   }
 
-  void requireSize(long bodyBytes) {
-    if (bodyBytes > maxBodyBytes) {
-      throw new Refused(
-          Refused.Kind.TOO_LARGE,
-          "The body has more than " + maxBodyBytes + " bytes, which is the limit.");
-    }
+  /** The least memory for a body of {@link #RECORDS}. */
+  public static long bytesOfRecords(long bodyBytes) {
+    return COPIES_OF_RECORDS * bodyBytes;
   }
 
   /**
-   * The memory for a request with a body of this size. Even a small heap takes the largest body.
+   * The memory for a request with a body of this size. Even a small heap takes {@link #maxBodyBytes}.
    */
   long bytesFor(long bodyBytes, HttpBudget budget) {
     long withoutBody =
         this == LARGE_QUESTION
             ? Math.min(BYTES_OF_LARGE_QUESTION, budget.maxClaimBytes() / 16)
             : BYTES_OF_REQUEST;
-    return Math.min(withoutBody + COPIES_OF_BODY * bodyBytes, budget.maxBodyClaimBytes());
+    long bytes = Math.min(withoutBody + COPIES_OF_BODY * bodyBytes, budget.maxBodyClaimBytes());
+    return bodyBytes > maxBodyBytes ? Math.max(bytes, bytesOfRecords(bodyBytes)) : bytes;
   }
 
   /**

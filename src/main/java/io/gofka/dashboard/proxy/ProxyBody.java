@@ -1,5 +1,10 @@
 package io.gofka.dashboard.proxy;
 
+import io.gofka.schema.language.Utf8;
+import java.util.Optional;
+import java.io.Reader;
+import io.vertx.core.buffer.Buffer;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -18,16 +23,24 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Reads the records of a request. JSON is cut out of the body, so every digit stays as it was sent.
+ * Reads the records of a request, one after the other. JSON is cut out of the body, so every digit
+ * stays as it was sent. Used by one thread at a time.
  */
 public final class ProxyBody {
-  static final int MAX_RECORDS = 10_000;
   private static final int MAX_QUOTED = 60;
+  private static final Buffer BYTE_ORDER_MARK = Buffer.buffer("\uFEFF");
+
+  /** Of a key or value that is a string or a number, which the parser copies. */
+  private static final int MAX_SCALAR_BYTES = 2 << 20;
+
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .streamReadConstraints(
-              StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+              StreamReadConstraints.builder()
+                  .maxNumberLength(MAX_SCALAR_BYTES)
+                  .maxStringLength(MAX_SCALAR_BYTES)
+                  .build())
           .build();
 
   /** How keys and values are embedded in the body. */
@@ -38,45 +51,88 @@ public final class ProxyBody {
 
   /** Key and value may be null. */
   @SuppressWarnings("ArrayRecordComponent") // Passed on, not compared.
-  record Entry(byte[] key, byte[] value, OptionalLong partition) {}
+  record Entry(byte[] key, byte[] value, OptionalLong partition) {
+    int bytes() {
+      return (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
+    }
+  }
 
-  private final String text;
-  private final JsonParser parser;
+  private final Buffer body;
   private final Format format;
   private final OptionalLong pathPartition;
-  private final List<Entry> records = new ArrayList<>();
+  private final ProxySettings settings;
+  private final Set<String> fields = new HashSet<>();
+  private JsonParser parser;
+  private boolean inRecords;
+  private int records;
 
-  private ProxyBody(String text, JsonParser parser, Format format, OptionalLong pathPartition) {
-    this.text = text;
-    this.parser = parser;
+  /**
+   * @param pathPartition the partition that the path names
+   */
+  ProxyBody(Buffer body, Format format, OptionalLong pathPartition, ProxySettings settings) {
+    int mark = BYTE_ORDER_MARK.length();
+    boolean hasMark = body.length() >= mark && body.slice(0, mark).equals(BYTE_ORDER_MARK);
+    this.body = body.slice(hasMark ? mark : 0, body.length());
     this.format = format;
     this.pathPartition = pathPartition;
+    this.settings = settings;
   }
 
   /**
-   * @param partition that the path names
+   * Empty at the end of the body; don't call it again then.
+   *
    * @throws Refused that names the field with the mistake
    */
-  static List<Entry> read(byte[] body, Format format, OptionalLong partition) {
-    if (!DataFormat.isUtf8(body)) {
-      throw Refused.badRequest("The body is not in UTF-8.");
-    }
-    String text = new String(body, UTF_8).replaceFirst("^\\uFEFF", "");
-    try (JsonParser parser = JSON.createParser(text.toCharArray())) {
-      return new ProxyBody(text, parser, format, partition).request();
+  Optional<Entry> next() {
+    try {
+      if (parser == null) {
+        begin();
+      }
+      return toNextRecord() ? Optional.of(entry("records[" + records++ + "].")) : Optional.empty();
     } catch (IOException malformed) {
       throw Refused.badRequest(JsonText.malformed(malformed).getMessage());
     }
   }
 
-  private List<Entry> request() throws IOException {
+  private void begin() throws IOException {
+    if (!Utf8.isValid(body.getBytes(), 0, body.length())) {
+      throw Refused.badRequest("The body is not in UTF-8.");
+    }
+    parser = JSON.createParser(new CharForByte(body));
     require(
         parser.nextToken() == JsonToken.START_OBJECT,
         "The body must be an object with the field records.");
-    Set<String> seen = new HashSet<>();
-    while (nextField("", seen)) {
+  }
+
+  private boolean toNextRecord() throws IOException {
+    while (!inRecords || parser.nextToken() == JsonToken.END_ARRAY) {
+      inRecords = toRecords();
+      if (!inRecords) {
+        require(parser.nextToken() == null, "The body must be one object, and nothing after it.");
+        require(records > 0, "records may not be empty.");
+        return false;
+      }
+    }
+    if (records == settings.maxRecords()) {
+      throw new Refused(
+          Refused.Kind.TOO_LARGE,
+          "A request may have %s records. Send several requests, or raise %s."
+              .formatted(records, ProxySettings.MAX_RECORDS));
+    }
+    require(
+        parser.hasToken(JsonToken.START_OBJECT),
+        "records[" + records + "] must be an object with a value.");
+    return true;
+  }
+
+  /** Moves into the list of records; false at the end of the body's object. */
+  private boolean toRecords() throws IOException {
+    while (nextField("", fields)) {
       switch (parser.currentName()) {
-        case "records" -> addRecords();
+        case "records" -> {
+          require(parser.hasToken(JsonToken.START_ARRAY), "records must be a list.");
+          return true;
+        }
         case "key_schema", "key_schema_id", "value_schema", "value_schema_id" ->
             require(
                 isNull(),
@@ -85,23 +141,7 @@ public final class ProxyBody {
         default -> throw unknownField("", "The body has only the field records.");
       }
     }
-    require(parser.nextToken() == null, "The body must be one object, and nothing after it.");
-    require(!records.isEmpty(), "records may not be empty.");
-    return records;
-  }
-
-  private void addRecords() throws IOException {
-    require(parser.hasToken(JsonToken.START_ARRAY), "records must be a list.");
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      if (records.size() == MAX_RECORDS) {
-        throw new Refused(
-            Refused.Kind.TOO_LARGE,
-            "A request may have " + MAX_RECORDS + " records. Send several requests.");
-      }
-      String place = "records[" + records.size() + "]";
-      require(parser.hasToken(JsonToken.START_OBJECT), place + " must be an object with a value.");
-      records.add(entry(place + "."));
-    }
+    return false;
   }
 
   private Entry entry(String place) throws IOException {
@@ -111,7 +151,7 @@ public final class ProxyBody {
     Set<String> seen = new HashSet<>();
     while (nextField(place, seen)) {
       switch (parser.currentName()) {
-        case "key" -> key = data(place + "key");
+        case "key" -> key = key(place + "key");
         case "value" -> value = data(place + "value");
         case "partition" -> partition = isNull() ? pathPartition : partition(place + "partition");
         default -> throw unknownField(place, "A record has key, value and partition.");
@@ -130,6 +170,11 @@ public final class ProxyBody {
     return true;
   }
 
+  private byte[] key(String field) throws IOException {
+    byte[] key = data(field);
+    return key != null && format == Format.JSON && settings.confluentKeys() ? ConfluentJson.of(field, key) : key;
+  }
+
   private byte[] data(String field) throws IOException {
     if (isNull()) {
       return null;
@@ -137,7 +182,7 @@ public final class ProxyBody {
     if (format == Format.JSON) {
       int start = (int) parser.currentTokenLocation().getCharOffset();
       parser.skipChildren().finishToken();
-      return text.substring(start, (int) parser.currentLocation().getCharOffset()).getBytes(UTF_8);
+      return body.getBytes(start, (int) parser.currentLocation().getCharOffset());
     }
     require(
         parser.hasToken(JsonToken.VALUE_STRING),
@@ -165,7 +210,7 @@ public final class ProxyBody {
   }
 
   private Refused unknownField(String place, String known) throws IOException {
-    String name = parser.currentName();
+    String name = new String(parser.currentName().getBytes(ISO_8859_1), UTF_8);
     return ProxyCodes.refusal(
         ProxyCodes.INVALID,
         place
@@ -178,5 +223,27 @@ public final class ProxyBody {
     if (!holds) {
       throw ProxyCodes.refusal(ProxyCodes.INVALID, otherwise);
     }
+  }
+
+  /** Gives a char for each byte, so that the parser's offsets are offsets in the body. */
+  private static final class CharForByte extends Reader {
+    private final Buffer bytes;
+    private int position;
+
+    CharForByte(Buffer bytes) {
+      this.bytes = bytes;
+    }
+
+    @Override
+    public int read(char[] target, int offset, int length) {
+      int count = Math.min(length, bytes.length() - position);
+      for (int i = 0; i < count; i++) {
+        target[offset + i] = (char) bytes.getUnsignedByte(position++);
+      }
+      return count == 0 && length > 0 ? -1 : count;
+    }
+
+    @Override
+    public void close() {}
   }
 }

@@ -1,5 +1,9 @@
 package io.gofka.dashboard.proxy;
 
+import io.gofka.dashboard.admission.RequestKind;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.Set;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewRecord;
@@ -30,26 +34,44 @@ import java.util.function.Function;
 public final class ProxyProducer {
   private static final long WAIT_MS = 30_000;
 
-  private static final int BYTES_OF_RECORD = 500;
+  /** While the client has the record. */
+  private static final int BYTES_OF_SENT_RECORD = 500;
+
+  /** With its entry in the answer. */
+  private static final int BYTES_OF_OUTCOME = 100;
 
   /**
    * @param partition that the path names
+   * @param wantsSummary whether the answer is a {@link ProxyOutcomes#summary}
    */
   public record Request(
-      Caller caller, String topic, OptionalLong partition, ProxyBody.Format format, Buffer body) {}
+      Caller caller, String topic, OptionalLong partition, ProxyBody.Format format, Buffer body, boolean wantsSummary) {}
+
+  /**
+   * What a valid body holds.
+   *
+   * @param partitions those that a record names, or that its key chooses
+   */
+  private record Content(int records, Set<Long> partitions) {}
 
   private final DashboardContext context;
+  private final ProxySettings settings;
   private final Function<Caller, Future<Gofka>> clients;
   private final WriteChecks checks;
 
-  public ProxyProducer(DashboardContext context, Function<Caller, Future<Gofka>> clients) {
+  public ProxyProducer(DashboardContext context, ProxySettings settings, Function<Caller, Future<Gofka>> clients) {
     this.clients = clients;
     this.context = context;
+    this.settings = settings;
     this.checks =
         new WriteChecks(
             context.cluster(),
             new TopicDefaults(
                 context.cluster(), new ClientAnswers(context.client()), context.logins().rule()));
+  }
+
+  public ProxySettings settings() {
+    return settings;
   }
 
   /**
@@ -68,121 +90,69 @@ public final class ProxyProducer {
                       : ProxyCodes.FORBIDDEN,
                   why);
             });
+    int partitions = checks.partitions(request.topic());
     return checks
         .prepare()
-        .compose(
-            prepared ->
-                context
-                    .vertx()
-                    .executeBlocking(
-                        () ->
-                            ProxyBody.read(
-                                request.body().getBytes(), request.format(), request.partition()),
-                        false))
-        .compose(
-            records ->
-                clients
-                    .apply(request.caller())
-                    .map(client -> sendAll(client, request, records, claim)))
-        .compose(this::answerInTime);
+        .compose(prepared -> context.vertx().executeBlocking(() -> check(request, partitions), false))
+        .compose(content -> clients.apply(request.caller()).compose(client -> sendAll(client, request, content, claim)))
+        .map(outcomes -> request.wantsSummary() ? outcomes.summary() : outcomes.answer());
   }
 
-  private Future<JsonObject> answerInTime(List<Future<SentRecord>> sent) {
-    var limit = context.vertx().timer(WAIT_MS);
-    Future.join(sent).onComplete(over -> limit.cancel());
-    return limit.otherwiseEmpty().map(over -> answer(sent));
+  private ProxyBody body(Request request) {
+    return new ProxyBody(request.body(), request.format(), request.partition(), settings);
   }
 
-  private List<Future<SentRecord>> sendAll(
-      Gofka client, Request request, List<Entry> records, Claim claim) {
-    String name = request.topic();
-    requirePartitions(name, records);
-    requireWritable(name, records);
-    Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
-    claim.grow((long) BYTES_OF_RECORD * records.size());
-
-    List<Future<SentRecord>> sent = new ArrayList<>();
-    for (Entry entry : records) {
-      OptionalLong partition = checks.partition(name, entry.partition(), entry.key());
-
-      NewRecord record = topic.record(entry.key(), entry.value());
-      sent.add(
-          Gofka.toFuture(
-              client.send(
-                  partition.isEmpty() ? record : record.partition((int) partition.getAsLong()))));
+  /** Reads the whole body, so that a mistake in its last record keeps the first from being sent. */
+  private Content check(Request request, int partitions) {
+    ProxyBody body = body(request);
+    Set<Long> used = new TreeSet<>();
+    int records = 0;
+    for (Optional<Entry> next = body.next(); next.isPresent(); next = body.next(), records++) {
+      Entry entry = next.get();
+      if (entry.partition().orElse(0) >= partitions) {
+        throw ProxyCodes.refusal(
+            ProxyCodes.PARTITION_NOT_FOUND,
+            "%s has no partition %s, only 0 to %s."
+                .formatted(request.topic(), entry.partition().orElse(0), partitions - 1));
+      }
+      WriteChecks.partition(partitions, entry.partition(), entry.key()).ifPresent(used::add);
     }
-    Claim untilConfirmed = claim.handOver();
-    Future.join(sent).onComplete(over -> untilConfirmed.release());
-    return sent;
+    return new Content(records, used);
+  }
+
+  private Future<ProxyOutcomes> sendAll(Gofka client, Request request, Content content, Claim claim) {
+    String name = request.topic();
+    requireWritable(name, content.partitions());
+    claim.raiseTo(RequestKind.bytesOfRecords(request.body().length()) + (long) BYTES_OF_OUTCOME * content.records());
+    claim.grow((long) BYTES_OF_SENT_RECORD * Math.min(content.records(), ProxySending.RECORDS_OF_PART));
+
+    Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
+    Function<Entry, Future<SentRecord>> sender =
+        entry -> {
+          OptionalLong partition = checks.partition(name, entry.partition(), entry.key());
+          NewRecord record = topic.record(entry.key(), entry.value());
+          return Gofka.toFuture(
+              client.send(
+                  partition.isEmpty() ? record : record.partition((int) partition.getAsLong())));
+        };
+    return new ProxySending(context.vertx(), body(request), content.records(), sender)
+        .run(context.vertx().timer(WAIT_MS), claim.handOver());
   }
 
   /**
    * Many programs look only at the status, so a failure that is known in advance refuses the
    * request.
    */
-  private void requireWritable(String topic, List<Entry> records) {
-    records.stream()
-        .map(entry -> checks.partition(topic, entry.partition(), entry.key()))
-        .distinct()
-        .flatMap(partition -> checks.ofPartition(topic, partition, null).stream())
+  private void requireWritable(String topic, Set<Long> partitions) {
+    if (checks.partitions(topic) == 0) {
+      throw ProxyCodes.refusal(ProxyCodes.TOPIC_NOT_FOUND, "There is no topic " + topic + ".");
+    }
+    partitions.stream()
+        .flatMap(partition -> checks.ofPartition(topic, OptionalLong.of(partition), null).stream())
         .findFirst()
         .ifPresent(
             why -> {
               throw Refused.unavailable("Nothing was written. " + why);
             });
-  }
-
-  private void requirePartitions(String topic, List<Entry> records) {
-    int count = checks.partitions(topic);
-    if (count == 0) {
-      throw ProxyCodes.refusal(ProxyCodes.TOPIC_NOT_FOUND, "There is no topic " + topic + ".");
-    }
-    for (Entry entry : records) {
-      if (entry.partition().orElse(0) >= count) {
-        throw ProxyCodes.refusal(
-            ProxyCodes.PARTITION_NOT_FOUND,
-            "%s has no partition %s, only 0 to %s."
-                .formatted(topic, entry.partition().getAsLong(), count - 1));
-      }
-    }
-  }
-
-  private static JsonObject answer(List<Future<SentRecord>> sent) {
-    return JsonObject.of(
-            "offsets", new JsonArray(sent.stream().map(ProxyProducer::outcome).toList()))
-        .putNull("key_schema_id")
-        .putNull("value_schema_id");
-  }
-
-  private static JsonObject outcome(Future<SentRecord> sent) {
-    if (!sent.isComplete()) {
-      return failure(
-          ProxyCodes.RETRIABLE_KAFKA_ERROR,
-          "The cluster has not confirmed the record for "
-              + WAIT_MS / 1_000
-              + " s. It can still be written within two minutes.");
-    }
-    if (sent.succeeded()) {
-      return JsonObject.of("partition", sent.result().partition(), "offset", sent.result().offset())
-          .putNull("error_code")
-          .putNull("error");
-    }
-    Refused refused = Failures.refusal(sent.cause(), "The record was not written");
-    return switch (refused.kind()) {
-      case NO_ANSWER ->
-          failure(
-              ProxyCodes.RETRIABLE_KAFKA_ERROR,
-              "The record may have been written. " + refused.getMessage());
-      case FORBIDDEN, UNAVAILABLE -> failure(ProxyCodes.of(refused), refused.getMessage());
-      default -> failure(ProxyCodes.KAFKA_ERROR, String.valueOf(sent.cause().getMessage()));
-    };
-  }
-
-  private static JsonObject failure(int code, String message) {
-    return new JsonObject()
-        .putNull("partition")
-        .putNull("offset")
-        .put("error_code", code)
-        .put("error", message);
   }
 }

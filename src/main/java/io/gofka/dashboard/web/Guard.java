@@ -25,7 +25,7 @@ final class Guard {
     this.page = new OwnPage(names);
   }
 
-  /** For all requests. */
+  /** For all requests but those of programs to the REST Proxy. */
   void checkHost(RoutingContext context) {
     refuseOrGoOn(context, page.refusesHost(context.request().getHeader(HttpHeaders.HOST)));
   }

@@ -1,5 +1,9 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.proxy.ProxySettings;
+import io.gofka.dashboard.admission.BodyLimit;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Access;
@@ -76,15 +80,39 @@ record RestProxyRoutes(
         request,
         caller,
         RequestKind.RECORDS,
+ new BodyLimit(producer.settings().maxBytes(), Optional.of(ProxySettings.MAX_BYTES)),
         (body, claim) -> {
           var records =
-              new ProxyProducer.Request(caller, to.topic(), to.partition(), to.format(), body);
+              new ProxyProducer.Request(caller, to.topic(), to.partition(), to.format(), body, isFluentBit(request));
           return calls.answer(
               PRODUCE.answering(allowed -> producer.send(records, claim)),
               fields,
               caller,
               claim::raiseTo);
         });
+  }
+
+  /**
+   * Fluent Bit looks only at the status. It reads 4 KiB of an answer, takes a longer answer for a
+   * failure, and sends the records again.
+   */
+  private static boolean isFluentBit(HttpServerRequest request) {
+    return String.valueOf(request.getHeader(HttpHeaders.USER_AGENT)).startsWith("Fluent-Bit");
+  }
+
+  /**
+   * Whether a program calls these routes, which it may do by any host name. A browser sends Origin
+   * with each POST. Node.js sends Accept-Language too, but names no language.
+   *
+   * @param prefix the path that a proxy may leave in front
+   */
+  static boolean isCalledByProgram(RoutingContext context, String prefix) {
+    HttpServerRequest request = context.request();
+    String languages = request.getHeader(HttpHeaders.ACCEPT_LANGUAGE);
+    return !request.headers().contains(HttpHeaders.ORIGIN)
+        && (languages == null || languages.equals("*"))
+        && Stream.of(PATH + "/", prefix + PATH + "/")
+            .anyMatch(root -> request.path().startsWith(root) && context.normalizedPath().startsWith(root));
   }
 
   private static Target target(RoutingContext context) {

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.dashboard.admission.RawConnection;
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,11 +54,13 @@ class RestProxyRoutesTest {
           "PLAIN",
           "sasl.jaas.config",
           "org.apache.kafka.common.security.plain.PlainLoginModule required username=admin password=adminadmin;");
+  private static final int MAX_BYTES = 3 << 20;
+
   private static SecuredNode node;
 
   @BeforeAll
   static void start(@TempDir Path folder) {
-    node = new SecuredNode(folder, SecuredNode.LOCKED);
+    node = new SecuredNode(folder, SecuredNode.LOCKED + "http.path: /kafka\nhttp.rest_proxy_max_bytes: " + MAX_BYTES);
     node.addUser("ann");
     create("empty", "");
     node.allow("ann", "write", "topic", "missing");
@@ -233,7 +237,7 @@ class RestProxyRoutesTest {
                 "ann",
                 "/topics/empty",
                 "json",
-                RECORD + " ".repeat(DashboardSettings.MAX_MESSAGE_BYTES))
+                RECORD + " ".repeat(MAX_BYTES))
             .statusCode());
     assertEquals(
         403,
@@ -297,5 +301,75 @@ class RestProxyRoutesTest {
     assertTrue(answers.indexOf("Nothing was done") >= 0, "a request is refused");
     assertTrue(answers.indexOf("It can still be written") >= 0, "a record is unconfirmed");
     assertEquals(0, send("slow/partitions/1", "json", "{'value':1}").get(0).getInteger("offset"));
+  }
+
+  private static RawConnection.Answer ask(String path, String body, String... headers) throws IOException {
+    String json = body.replace('\'', '"');
+    try (var connection = new RawConnection(node.page().getPort())) {
+      return connection
+          .write(
+              String.join(
+                  "\r\n",
+                  "POST " + path + " HTTP/1.1",
+                  "Authorization: " + SecuredNode.basic("ann", "annann"),
+                  "Content-Type: application/vnd.kafka.json.v2+json",
+                  "Content-Length: " + json.length(),
+                  String.join("\r\n", headers),
+                  "",
+                  json))
+          .answer();
+    }
+  }
+
+  @Test
+  void programsMayUseAnyHostNameButForeignPagesAreRefused() throws IOException {
+    create("named", "");
+    String path = RestProxyRoutes.PATH + "/topics/named/partitions/0";
+    String host = "Host: rest-proxy:8082";
+
+    assertEquals(200, ask(path, RECORD, host).status());
+    assertEquals(200, ask("/kafka" + path, RECORD, host, "Accept-Language: *").status());
+    assertEquals(403, ask(path, RECORD, host, "Origin: http://rest-proxy:8082").status());
+    assertEquals(403, ask(path, RECORD, host, "Accept-Language: en").status());
+    for (String other : List.of("/api/v1/topics", RestProxyRoutes.PATH + "/../v1/topics")) {
+      assertTrue(ask(other, RECORD, host).body().contains("http.hosts"), other);
+    }
+    assertEquals(2, stored("named", 0).size());
+  }
+
+  private static String records(IntStream numbers, String value) {
+    return numbers.mapToObj(("{'value':" + value + "}")::formatted).collect(Collectors.joining(","));
+  }
+
+  @Test
+  void requestOfSeveralPartsKeepsItsOrderOrIsRefusedWhole() {
+    create("chunk", "");
+    String value = "'%s " + "x".repeat(80) + "'";
+    String records = records(IntStream.range(0, 25_000), value);
+    String path = "chunk/partitions/0";
+
+    assertEquals(422, post("ann", "/topics/" + path, "json", "{'records':[" + records + ",7]}").statusCode());
+    assertEquals(
+        IntStream.range(0, 25_000).boxed().toList(),
+        send(path, "json", records).stream().map(entry -> entry.getInteger("offset")).toList());
+    assertEquals(
+        IntStream.range(0, 25_000).mapToObj(("null " + value.replace('\'', '"'))::formatted).toList(),
+        stored("chunk", 0));
+  }
+
+  @Test
+  void fluentBitGetsAShortAnswerWhoseStatusTellsOfAFailure() throws IOException {
+    create("lines", "");
+    create("keyed", "'cleanup.policy':'compact'");
+    String body = "{'records':[" + records(IntStream.range(0, 200), "{'log':'%s'}") + "]}";
+    String[] headers = {"Host: localhost", "User-Agent: Fluent-Bit"};
+
+    var written = ask(RestProxyRoutes.PATH + "/topics/lines/partitions/0", body, headers);
+    var refused = ask(RestProxyRoutes.PATH + "/topics/keyed", body, headers);
+
+    assertEquals(List.of(200, 500), List.of(written.status(), refused.status()));
+    assertTrue(written.body().length() < 1_000 && written.body().contains("\"offset\":199"), written.body());
+    assertTrue(refused.body().contains("200 of 200 records have an error"), refused.body());
+    assertEquals(200, stored("lines", 0).size());
   }
 }

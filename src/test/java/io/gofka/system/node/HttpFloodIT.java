@@ -232,6 +232,33 @@ class HttpFloodIT {
     }
   }
 
+  /** The chunks of Fluent Bit with long lines, and with lines of one letter. */
+  @Test
+  void wholeChunksOfLogLinesAtOnceAreWrittenOrRefused() throws IOException {
+    for (int letters : List.of(200, 1)) {
+      String line =
+          "{\"value\":{\"@timestamp\":\"2027-01-01T00:00:00.000000000Z\",\"log\":\"" + "x".repeat(letters) + "\"}}";
+      int lines = 2_048_000 / (19 + letters);
+      String body = "{\"records\":[" + line + ("," + line).repeat(lines - 1) + "]}";
+      byte[] unfinished = Arrays.copyOf(body.getBytes(UTF_8), body.length() - 1);
+      for (int sender = 0; sender < 40; sender++) {
+        connect().head(PROXY, headers("ann", PROXY, body.length())).write(unfinished);
+      }
+      assertEquals(200, ask("admin", "GET " + API + "/topics", "").status());
+      Set<Integer> statuses = new TreeSet<>();
+      for (RawConnection sender : open) {
+        statuses.add(sender.write("}").answer().status());
+      }
+      assertEquals(Set.of(200, 429), statuses);
+      closeAll();
+      Await.until(
+          "each line is written",
+          () -> ask("ann", PROXY, body).body().split("\"error\":null", -1).length == lines + 1);
+    }
+    Answer refusal = connect().head(PROXY, headers("ann", PROXY, 16 << 20)).answer();
+    assertTrue(refusal.status() == 413 && refusal.body().contains("more heap"), refusal.body());
+  }
+
   @Test
   void smallRequestsThatMakeManyRecordsHoldOnlyTheirShare() throws IOException {
     String series = "POST " + API + "/topics/orders/records";

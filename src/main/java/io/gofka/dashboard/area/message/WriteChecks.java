@@ -86,7 +86,11 @@ public final class WriteChecks {
 
   /** The partition of a record; empty if the client chooses it. */
   public OptionalLong partition(String topic, OptionalLong given, byte[] key) {
-    int count = partitions(topic);
+    return partition(partitions(topic), given, key);
+  }
+
+  /** The same in a topic with so many partitions. */
+  public static OptionalLong partition(int count, OptionalLong given, byte[] key) {
     if (count == 0 || (given.isEmpty() && key == null)) {
       return OptionalLong.empty();
     }

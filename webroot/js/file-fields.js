@@ -22,6 +22,7 @@ const CHARSETS = [
 /** The node's messages name the options of gofka produce. */
 const LABELS = {
   charset: 'Charset',
+  'column-names': 'Column names',
   'date-order': 'Date order',
   'decimal-mark': 'Decimal mark',
   delimiter: 'Delimiter',
@@ -80,6 +81,7 @@ export function fileFields(values, { detected = 'csv', subjects = {}, columns = 
 }
 
 const csvFields = () => [
+  input(LABELS['column-names'], 'columnNames', 'for a file without a header, such as date, text, amount'),
   input(LABELS['json-columns'], 'jsonColumns', 'such as price, paid'),
   two(input(LABELS['skip-columns'], 'skipColumns', 'none'), input('Cell for null', 'nullText', 'none')),
   two(
@@ -117,6 +119,7 @@ export function requestOf(values, type, subjects) {
     ...(type === 'csv' && {
       delimiter: DELIMITERS[values.delimiter],
       headerLine: values.headerLine,
+      columnNames: values.columnNames && values.columnNames.split(','),
       dateOrder: values.dateOrder,
       timeZone: values.timeZone,
       nullText: values.nullText,

@@ -14,15 +14,14 @@ final class FileOptions {
   private static final List<String> ONLY_FOR_CSV =
       List.of(
           "--delimiter",
-          "--header-line",
-          "--decimal-mark",
+          "--header-line", "--column-names", "--decimal-mark",
           "--date-order",
           "--time-zone",
           "--json-columns",
           "--skip-columns",
           "--table");
 
-  @Option(names = "--csv", description = "The input is CSV with a header. Each row is a record.")
+  @Option(names = "--csv", description = "The input is CSV. Each row is a record.")
   private boolean csv;
 
   @Option(names = "--jsonl", description = "The input is JSON lines. Each line is a value.")
@@ -31,7 +30,7 @@ final class FileOptions {
   @Option(
       names = "--key-column",
       paramLabel = "NAME",
-      description = "The column of CSV, or the field of JSON lines, that has the key.")
+      description = "The column of CSV, or the field of JSON lines, that has the key. A column may also be named by its number, from 1.")
   private String keyColumn;
 
   @Option(
@@ -60,6 +59,13 @@ final class FileOptions {
       paramLabel = "N",
       description = "The line with the names of the columns. Default: detected.")
   private Long headerLine;
+
+  @Option(
+      names = "--column-names",
+      paramLabel = "NAMES",
+      description =
+          "Names for the columns of a file without a header, such as 'date,text,amount'. With --header-line, they replace that line.")
+  private String columnNames;
 
   @Option(
       names = "--decimal-mark",
@@ -131,7 +137,7 @@ final class FileOptions {
   CsvOptions csvOptions(Optional<String> nullText) {
     return new CsvOptions(
         Optional.ofNullable(delimiter),
-        Optional.ofNullable(headerLine),
+        Optional.ofNullable(headerLine), columnNames == null ? List.of() : List.of(columnNames.split(",", -1)),
         Optional.ofNullable(decimalMark),
         nullText,
         CellDates.of(Optional.ofNullable(dateOrder), Optional.ofNullable(timeZone)),

@@ -1,5 +1,7 @@
 package io.gofka.tools.input;
 
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import io.gofka.common.Counts;
 import io.gofka.tools.input.CsvRows.Row;
 import java.util.HashSet;
@@ -9,7 +11,7 @@ import java.util.Set;
 /**
  * The header of a CSV file.
  *
- * @param columns their names; a column whose name is empty must be empty too
+ * @param columns their names, which may be empty
  */
 public record CsvHeader(char delimiter, List<String> columns) {
   /** As many as a sheet of Excel has. */
@@ -20,21 +22,47 @@ public record CsvHeader(char delimiter, List<String> columns) {
         delimiter, row.cells().stream().limit(row.width()).map(String::strip).toList());
   }
 
-  /** Refuses a repeated name, and options that name no column. */
-  void check(List<String> namedByOptions) throws BadLineException {
+  /** Refuses a repeated name. */
+  void check() throws BadLineException {
     Set<String> names = new HashSet<>();
     for (String name : columns) {
       if (!name.isEmpty() && !names.add(name)) {
-        throw new BadLineException("two columns are named '%.60s'; rename one".formatted(name));
-      }
-    }
-    for (String name : namedByOptions) {
-      if (!names.contains(name)) {
         throw new BadLineException(
-            "there is no column '%.60s'; the header has: %.400s"
-                .formatted(name, String.join(", ", columns)));
+            "two columns are named '%.60s'; rename one, or set --column-names and --header-line".formatted(name));
       }
     }
+  }
+
+  /** The column that an option means: by its name, its name in another case, or its number from 1. */
+  int indexOf(String named) throws BadLineException {
+    if (!named.isEmpty() && columns.contains(named)) {
+      return columns.indexOf(named);
+    }
+    int[] similar =
+        IntStream.range(0, columns.size())
+            .filter(i -> !named.isBlank() && columns.get(i).equalsIgnoreCase(named.strip()))
+            .toArray();
+    if (similar.length > 1) {
+      throw new BadLineException(
+          "'%.60s' could be the column '%.60s' or '%.60s'; write it as the header does"
+              .formatted(named, columns.get(similar[0]), columns.get(similar[1])));
+    }
+    if (similar.length == 1) {
+      return similar[0];
+    }
+    if (named.matches("[1-9]\\d{0,4}") && Integer.parseInt(named) <= columns.size()) {
+      return Integer.parseInt(named) - 1;
+    }
+    throw new BadLineException(
+        "there is no column '%.60s'; the header has: %.400s".formatted(named, String.join(", ", columns)));
+  }
+
+  List<String> namesOf(List<String> named) throws BadLineException {
+    List<String> names = new ArrayList<>();
+    for (String each : named) {
+      names.add(columns.get(indexOf(each)));
+    }
+    return names;
   }
 
   /** Refuses a row whose cells don't match the columns. */
@@ -47,7 +75,7 @@ public record CsvHeader(char delimiter, List<String> columns) {
     }
     if (row.width() > columns.size()) {
       throw new BadLineException(
-          "has %s, but the header has %s; put quotes around a cell with '%s' in it, or set --header-line"
+          "has %s, but the header has %s; put quotes around a cell with '%s' in it, or set --header-line or --column-names"
               .formatted(
                   Counts.of(row.width(), "cell"),
                   columns.size(),
@@ -55,15 +83,11 @@ public record CsvHeader(char delimiter, List<String> columns) {
     }
     boolean isHeader = columns.size() > 1;
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).isEmpty() && !cells.get(i).isBlank()) {
-        throw new BadLineException(
-            "column %s has '%.40s', but no name; name it in the header"
-                .formatted(i + 1, cells.get(i)));
-      }
+      
       isHeader = isHeader && cells.get(i).replace("\uFEFF", "").strip().equals(columns.get(i));
     }
     if (isHeader) {
-      throw new BadLineException("repeats the header; remove the row");
+      throw new BadLineException("repeats the header; remove the row, or set --header-line if it is the only header");
     }
   }
 }

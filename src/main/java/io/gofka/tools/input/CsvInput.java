@@ -28,6 +28,8 @@ public final class CsvInput implements RecordInput {
   private final RowOptions options;
   private CsvHeader header;
   private CsvRows rows;
+  private NamelessColumns nameless;
+  private long firstRowLine = 1;
   private boolean begun;
 
   /** Null if the header is missing or was refused. */
@@ -54,11 +56,12 @@ public final class CsvInput implements RecordInput {
       begun = true;
       begin();
     }
-    Optional<Row> row = format == null ? Optional.empty() : nextRow(1);
+    Optional<Row> row = format == null ? Optional.empty() : nextRow(firstRowLine);
     if (row.isEmpty()) {
       return Optional.empty();
     }
     header.checkRow(row.get());
+    nameless.check(row.get().cells());
     return Optional.of(format.read(row.get().cells()));
   }
 
@@ -66,14 +69,13 @@ public final class CsvInput implements RecordInput {
     if (header == null) {
       readHeader();
     }
-    header.check(
-        Stream.of(options.keyColumn().stream().toList(), csv.jsonColumns(), csv.skipColumns())
-            .flatMap(List::stream)
-            .toList());
+    header.check();
+    nameless = new NamelessColumns(header, csv, options);
+    CsvOptions named = csv.namedAsIn(header);
     format =
-        !csv.table() && ExportedRows.fits(header, csv)
-            ? new ExportedRows(header, csv, options)
-            : new TableRows(header, csv, options);
+        !csv.table() && ExportedRows.fits(header, named)
+            ? new ExportedRows(header, named, options)
+            : new TableRows(header, named, options);
   }
 
   private void readHeader() throws IOException, BadLineException {
@@ -87,6 +89,11 @@ public final class CsvInput implements RecordInput {
     }
     HeaderSearch found = HeaderSearch.in(start, csv);
     rows = new CsvRows(text, found.delimiter(), 1);
+    if (!csv.hasHeaderRow()) {
+      header = new CsvHeader(found.delimiter(), csv.columnNames());
+      firstRowLine = found.line();
+      return;
+    }
     Row row =
         nextRow(csv.headerLine().orElse(found.line()))
             .orElseThrow(
@@ -100,14 +107,14 @@ public final class CsvInput implements RecordInput {
           "is the first row after line %s, which has no header; correct --header-line"
               .formatted(csv.headerLine().get()));
     }
-    header = CsvHeader.of(found.delimiter(), row);
+    header = csv.columnNames().isEmpty() ? CsvHeader.of(found.delimiter(), row) : new CsvHeader(found.delimiter(), csv.columnNames());
     if (found.index() > 0) {
       options
           .warnings()
           .accept(
               "this row is taken as the header, and the lines above it are skipped; --header-line chooses another line");
     }
-    if (row.cells().size() == 1 && csv.delimiter().isEmpty()) {
+    if (csv.columnNames().isEmpty() && row.cells().size() == 1 && csv.delimiter().isEmpty()) {
       options.warnings().accept("the header has a single column; if it has more, set --delimiter");
     }
   }

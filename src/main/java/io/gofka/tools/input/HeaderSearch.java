@@ -42,10 +42,18 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
       readings.add(reading);
       List<Row> rows = reading.filledRowsFrom(firstLine);
       // Writers don't quote a '|', so a single column of such texts would look like a titled table.
-      boolean mayHaveTitle = options.headerLine().isEmpty() && delimiter != '|';
+      boolean mayHaveTitle = options.headerLine().isEmpty() && options.hasHeaderRow() && delimiter != '|';
       tries.add(new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0));
     }
     LongPredicate isQuoted = CsvStart.quotedLines(readings);
+    int named = options.columnNames().size();
+    Optional<HeaderSearch> byNames =
+        tries.stream()
+            .filter(each -> named > 1 && each.fittingRows(named, isQuoted) > 0)
+            .min(Comparator.comparingLong(each -> -each.fittingRows(named, isQuoted)));
+    if (byNames.isPresent()) {
+      return byNames.get();
+    }
     return tries.stream()
         .filter(each -> each.fittingRows(isQuoted) > 0)
         .min(
@@ -90,7 +98,10 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
     if (rows.isEmpty() || rows.get(index).cells().size() < 2) {
       return 0;
     }
-    int width = rows.get(index).width();
+    return fittingRows(rows.get(index).width(), isQuoted);
+  }
+
+  private long fittingRows(int width, LongPredicate isQuoted) {
     return rows.stream()
         .filter(row -> !isQuoted.test(row.line()))
         .filter(row -> row.width() <= width && row.cells().size() >= width)
@@ -109,7 +120,7 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
     Optional<String> data = dataIn(rows.get(index));
     if (data.isPresent()) {
       throw new BadLineException(
-          "doesn't look like a header, because it has '%.40s'; add a row with the names of the columns, or set --header-line"
+          "doesn't look like a header, because it has '%.40s'; set --column-names for a file without a header, or else --header-line"
               .formatted(data.get()));
     }
     if (mayMisreadQuotes(index + 1)) {

@@ -1,5 +1,6 @@
 package io.gofka.tools.input;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.schema.language.JsonKind;
@@ -15,24 +16,29 @@ final class KeyColumn {
   private final RowOptions options;
   private final ColumnTree json;
 
-  private KeyColumn(String name, int index, RowOptions options) throws BadLineException {
-    this.name = name;
-    this.index = index;
+  private KeyColumn(CsvHeader header, String named, RowOptions options) throws BadLineException {
+    this.index = header.indexOf(named);
+    this.name = header.columns().get(index).isEmpty() ? named : header.columns().get(index);
     this.options = options;
     Function<List<String>, Set<JsonKind>> schema = path -> options.schemas().kindsAt("key", path);
-    if (options.keyIsField()) {
+    Optional<List<String>> field =
+        Stream.of(List.of(named), List.of(name)).filter(path -> !schema.apply(path).isEmpty()).findFirst();
+    if (field.isPresent()) {
       json = ColumnTree.object();
-      json.add(List.of(name), ColumnTree.column(index, name, schema.apply(List.of(name))), schema);
+      json.add(field.get(), ColumnTree.column(index, name, schema.apply(field.get())), schema);
     } else {
       json = ColumnTree.column(index, name, schema.apply(List.of()));
     }
   }
 
   static Optional<KeyColumn> of(CsvHeader header, RowOptions options) throws BadLineException {
-    Optional<String> name = options.keyColumn();
-    return name.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new KeyColumn(name.get(), header.columns().indexOf(name.get()), options));
+    Optional<String> named = options.keyColumn();
+    return named.isEmpty() ? Optional.empty() : Optional.of(new KeyColumn(header, named.get(), options));
+  }
+
+  /** As the header has it. */
+  String name() {
+    return name;
   }
 
   byte[] read(List<String> cells, CellJson converter) throws BadLineException {

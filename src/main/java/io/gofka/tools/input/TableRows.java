@@ -48,7 +48,7 @@ final class TableRows implements CsvInput.RowFormat {
             .orElse(List.of(name));
     Set<JsonKind> kinds = kindsAt(path);
     if (kinds.isEmpty() && options.schemas().encodes("value")) {
-      if (options.keyColumn().equals(Optional.of(name))) {
+      if (key.map(KeyColumn::name).equals(Optional.of(name))) {
         return;
       }
       options

@@ -1,5 +1,6 @@
 package io.gofka.tools.input;
 
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,8 +64,10 @@ class CsvInputTest {
       id,a~1,"x~2,"y"~        # line 2: text follows the closing quote
       id,a~,x                 # line 2: no key
       id,a,a~1,2,3            # line 1: two columns are named 'a'
-      ID,a~1,2                # line 1: there is no column 'id'; the header has: ID, a
-      ,id~0,a~1,b             # line 2: column 1 has '0', but no name
+      no,a~1,2                # line 1: there is no column 'id'; the header has: no, a
+      ID,Id~1,2               # line 1: 'id' could be the column 'ID' or 'Id'
+      ,id~007,a~1,b           # line 2: column 1 has '007', but no name
+      id,,a~x,0,y             # line 2: column 2 has '0', but no name
       id,a~1,x~id,a           # line 3: repeats the header
       1,x~2,y                 # line 1: doesn't look like a header
       id~Doe, Jane~Roe, Max   # line 2: could be the header, or a row
@@ -202,7 +205,7 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.of(delimiter),
-            Optional.empty(),
+            Optional.empty(), List.of(),
             Optional.ofNullable(mark),
             Optional.empty(),
             CellDates.UNKNOWN,
@@ -220,7 +223,7 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.empty(),
-            Optional.of(2L),
+            Optional.of(2L), List.of(),
             Optional.empty(),
             Optional.of("NA"),
             CellDates.UNKNOWN,
@@ -266,7 +269,7 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.empty(),
-            Optional.empty(),
+            Optional.empty(), List.of(),
             Optional.empty(),
             Optional.empty(),
             CellDates.UNKNOWN,
@@ -306,5 +309,59 @@ class CsvInputTest {
             "line 4: the time",
             "line 5 k v")
         .forEach(row -> assertSome(row, rows));
+  }
+
+  private static List<String> list(String names) {
+    return names == null ? List.of() : List.of(names.split(",", -1));
+  }
+
+  private static CsvOptions options(Long headerLine, String names, String json, String skipped) {
+    return new CsvOptions(Optional.empty(), Optional.ofNullable(headerLine), list(names), Optional.empty(), Optional.empty(),
+        CellDates.UNKNOWN, list(json), list(skipped), false);
+  }
+
+  /** The columns are the file, and the options for header line, names, skipped columns and key. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      ,ID,n~0,a,5                        #   #         #      # id
+      "","ID","n"~"1","a",5              #   #         #      # ID
+      "";"ID";"n"~"Mazda RX4";"a";5      #   #         # 1    # 2
+      "ID","n"~"1","a",5                 # 1 # ,ID,n   #      # id
+      a;5                                #   # ID,n    #      # id
+      sep=|~a|5                          #   # ID,n    #      # id
+      a;Rent, May, flat;5;               #   # ID,x,n  # X    # id
+      Account 7;;~Text;Text;Sum~a;b;5    # 2 # ID,x,n  # x    # 1
+      """)
+  void filesOfPandasRAndBanksGiveTheSameRecord(String text, Long headerLine, String names, String skipped, String key)
+      throws IOException {
+    assertEquals(
+        List.of("line " + text.split("~").length + " a {\"ID\":\"a\",\"n\":5}"),
+        read(text, options(headerLine, names, "N", skipped), key));
+  }
+
+  @Test
+  void rowNumbersAreLeftOutWithAWarningUnlessTheyAreTheKeys() throws IOException {
+    List<String> warnings = new ArrayList<>();
+    for (String key : Arrays.asList("1", null)) {
+      assertEquals(
+          List.of("line 2 " + key + " {\"a\":\"x\"}"),
+          Inputs.all(Inputs.csv(",a\n1,x", CsvOptions.DEFAULT, Inputs.options(key, LineSchemas.NONE, warnings::add))));
+      assertEquals(key == null ? 1 : 0, warnings.size());
+    }
+  }
+
+  @Test
+  void withNamesNoRowIsTakenForATitleAndAHeaderIsNoRecord() throws IOException {
+    CsvOptions named = options(null, "a,b", null, null);
+
+    assertEquals(
+        List.of("line 1 null {\"a\":\"x\",\"b\":\"\"}", "line 2 null {\"a\":\"y\",\"b\":\"1\"}", "line 3 null {\"a\":\"z\",\"b\":\"2\"}"),
+        read("x,~y,1~z,2", named, null));
+    assertSome("line 1: repeats the header", read("a,b~x,1", named, null));
+    assertSome("line 1: has 3 cells, but the header has 2", read("x;1;2~y;3;4", named, null));
   }
 }

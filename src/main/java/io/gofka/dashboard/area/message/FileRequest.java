@@ -46,7 +46,8 @@ record FileRequest(Arguments asked) {
               "Between cells; detected in the first piece if missing."),
           Field.optional(
               "headerLine", Field.Type.WHOLE, "Line of the header; detected if missing."),
-          Field.optional("decimalMark", Field.Type.TEXT, "A point or a comma."),
+          Field.optional("columnNames", Field.Type.LIST, "For a file without a header; with headerLine, in place of that line."),
+ Field.optional("decimalMark", Field.Type.TEXT, "A point or a comma."),
           Field.optional(
               "dateOrder", Field.Type.TEXT, "dmy or mdy, for a date such as 01/02/2026."),
           Field.optional("timeZone", Field.Type.TEXT, "Of timestamps that name no zone."),
@@ -111,7 +112,7 @@ record FileRequest(Arguments asked) {
         "type must be csv, jsonl or records, not " + type + ".");
     require(
         columns.isEmpty() && csv.equals(CsvOptions.DEFAULT),
-        "columns, delimiter, headerLine, decimalMark, dateOrder, timeZone, nullText, jsonColumns, skipColumns and table are for the type csv.");
+        "columns, delimiter, headerLine, columnNames, decimalMark, dateOrder, timeZone, nullText, jsonColumns, skipColumns and table are for the type csv.");
     if (type.equals("records")) {
       require(
           options.keyColumn().isEmpty(),
@@ -129,7 +130,7 @@ record FileRequest(Arguments asked) {
     try {
       return new CsvOptions(
           asked.optionalText("delimiter"),
-          asked.optionalWhole("headerLine").stream().boxed().findAny(),
+          asked.optionalWhole("headerLine").stream().boxed().findAny(), names("columnNames"),
           asked.optionalText("decimalMark"),
           asked.optionalText("nullText"),
           CellDates.of(asked.optionalText("dateOrder"), asked.optionalText("timeZone")),

@@ -147,8 +147,8 @@ public final class MessageIndexes {
   public List<Found> candidates(byte[] bytes, int payloadOffset) {
     Optional<Path> path = path(bytes, payloadOffset, true);
     return path.flatMap(this::find)
-        // Confluent's client for Python wrote plain varints before its version 1.8.
-        .or(() -> path(bytes, payloadOffset, false).flatMap(this::find))
+        
+        .or(() -> withoutZigzag(bytes, payloadOffset))
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
@@ -159,6 +159,30 @@ public final class MessageIndexes {
                                     + ".")
                         .orElse(
                             "The payload doesn't begin with the indexes of a Protobuf message.")));
+  }
+
+  /**
+   * The {@link #candidates} of indexes that every deserializer reads.
+   *
+   * @throws IllegalArgumentException also for indexes without zigzag
+   */
+  List<Found> strictCandidates(byte[] bytes, int payloadOffset) {
+    Optional<List<Found>> found = path(bytes, payloadOffset, true).flatMap(this::find);
+    if (found.isPresent()) {
+      return found.get();
+    }
+    Found meant = candidates(bytes, payloadOffset).get(0);
+    throw new IllegalArgumentException(
+        "The message indexes of "
+            + meant.type().getFullName()
+            + " lack the zigzag encoding, so Java's deserializer can't read them. Use"
+            + " confluent-kafka for Python 1.8.2 or later with use.deprecated.format=False, or"
+            + " validate this topic at the level id.");
+  }
+
+  /** As Confluent's client for Python wrote them before its version 1.8.2. */
+  private Optional<List<Found>> withoutZigzag(byte[] bytes, int payloadOffset) {
+    return path(bytes, payloadOffset, false).flatMap(this::find);
   }
 
   private static Optional<Path> path(byte[] bytes, int offset, boolean zigzag) {

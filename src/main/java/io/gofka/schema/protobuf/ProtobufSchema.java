@@ -259,7 +259,7 @@ public final class ProtobufSchema implements ParsedSchema {
 
   @Override
   public void check(byte[] bytes, int payloadOffset) {
-    checker.check(indexes.candidates(bytes, payloadOffset), bytes);
+    checker.check(indexes.strictCandidates(bytes, payloadOffset), bytes);
   }
 
   @Override

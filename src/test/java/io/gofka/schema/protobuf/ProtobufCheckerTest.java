@@ -1,5 +1,6 @@
 package io.gofka.schema.protobuf;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -98,5 +99,18 @@ class ProtobufCheckerTest {
   void eachDeclaredMessageCanNameTheSubject() {
     assertTrue(ORDER.hasRecordName("shop.Event.Paid"));
     assertFalse(ORDER.hasRecordName("shop.Order.State"));
+  }
+
+  /** The second message, and a nested message, as old clients for Python name them. */
+  @ParameterizedTest
+  @CsvSource({"0101, 0202, 0a060a0161120162", "020101, 040202, 0801"})
+  void indexesWithoutZigzagAreRefusedByNameButRead(String plain, String zigzag, String message) {
+    byte[] old = HexFormat.of().parseHex(plain + message);
+    byte[] right = HexFormat.of().parseHex(zigzag + message);
+
+    ORDER.check(right, 0);
+    String reason = assertThrows(IllegalArgumentException.class, () -> ORDER.check(old, 0)).getMessage();
+    assertTrue(reason.contains("shop.Event") && reason.contains("zigzag"), reason);
+    assertArrayEquals(ORDER.toJson(right, 0), ORDER.toJson(old, 0));
   }
 }

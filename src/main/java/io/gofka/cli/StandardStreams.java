@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import com.fasterxml.jackson.core.JacksonException;
 import io.gofka.common.OperatingSystem;
 import java.io.BufferedOutputStream;
 import java.io.Console;
@@ -88,6 +89,9 @@ public final class StandardStreams {
    * the error is in the user's language, so that only the kind of the output tells it for sure.
    */
   public static boolean isClosedPipe(IOException failure) {
+    if (failure instanceof JacksonException) {
+      return false; // It is about the content.
+    }
     return kind(1)
         .map(kind -> kind.startsWith("pipe:"))
         .orElseGet(

@@ -13,7 +13,12 @@ import java.util.Set;
  * @param path below which the page is served too, such as {@code /kafka}; empty for none
  */
 public record DashboardSettings(
-    String selfNodeId, boolean commands, boolean chaos, Set<String> hosts, String path, ProxySettings restProxy) {
+    String selfNodeId,
+    boolean commands,
+    boolean chaos,
+    Set<String> hosts,
+    String path,
+    ProxySettings restProxy) {
   /**
    * Size of a command, over the socket or the HTTP API: a record of the usual largest size fits in.
    */

@@ -1,6 +1,5 @@
 package io.gofka.node;
 
-import io.gofka.node.config.RestProxyKeys;
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
 import io.gofka.broker.api.cluster.HttpAddresses;
@@ -28,6 +27,7 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.PageClientKeys;
 import io.gofka.node.config.RegistryKeys;
+import io.gofka.node.config.RestProxyKeys;
 import io.gofka.node.description.DescriptionVerticle;
 import io.gofka.node.login.ProviderShell;
 import io.gofka.node.metrics.HttpSettings;
@@ -356,7 +356,8 @@ final class NodeHttp {
         allowsCommands(),
         config.get(NodeKeys.CHAOS_ENABLED),
         hosts,
-        config.find(NodeKeys.HTTP_PATH).orElse(""), RestProxyKeys.read(config));
+        config.find(NodeKeys.HTTP_PATH).orElse(""),
+        RestProxyKeys.read(config));
   }
 
   /** As people on this machine can open it. */

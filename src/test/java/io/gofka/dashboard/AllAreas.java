@@ -1,11 +1,11 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.proxy.ProxySettings;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.dashboard.proxy.ProxySettings;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -20,7 +20,8 @@ public final class AllAreas {
   private AllAreas() {}
 
   public static List<Call> calls(List<Area> areas) {
-    Call me = Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT));
+    Call me =
+        Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT));
     return Stream.concat(Stream.of(me), areas.stream().flatMap(area -> area.calls().stream()))
         .toList();
   }

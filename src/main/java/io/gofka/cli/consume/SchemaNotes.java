@@ -11,18 +11,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
- * Waits for the schemas of each record, and tells once of each schema and of an absent registry.
+ * Waits for the schemas of each record, and tells once of each schema, of each reason why a record
+ * is printed as bytes, and of an absent registry.
  */
 public final class SchemaNotes {
   private static final int MAX_NOTES = 20;
+
+  /** What differs between records with the same kind of reason: numbers, and quoted content. */
+  private static final Pattern DETAILS = Pattern.compile("\\d+|[{\"'].*");
 
   private final RecordDecoder decoder;
   private final boolean namesSchemas;
   private final Consumer<String> notes;
   private final Set<String> told = new HashSet<>();
-  private final Set<SchemaId> ambiguous = new HashSet<>();
+  private final Set<String> problems = new HashSet<>();
   private boolean hasToldTrouble;
 
   /**
@@ -32,18 +37,24 @@ public final class SchemaNotes {
     this.decoder = decoder;
     this.namesSchemas = namesSchemas;
     this.notes = notes;
-    decoder.schemas().ifPresent(schemas -> schemas.onAmbiguous(this::tellAmbiguity));
+    decoder.schemas().ifPresent(schemas -> schemas.onProblem(this::tellProblem));
     decoder
         .chosen()
         .onMisfit(
             where -> notes.accept(where + " Such records are printed and searched as bytes."));
   }
 
-  private void tellAmbiguity(SchemaText text) {
-    if (ambiguous.size() < MAX_NOTES && ambiguous.add(text.id().orElseThrow())) {
+  private void tellProblem(KafkaRecord<?, ?> record, String part, SchemaText text) {
+    String reason = text.problem().orElseThrow().reason().replaceFirst("\\.$", "");
+    if (problems.size() <= MAX_NOTES
+        && problems.add(part + text.label() + DETAILS.matcher(reason).replaceAll(""))) {
       notes.accept(
-          "A record with schema %s is ambiguous, and such records are printed and searched as bytes. %s"
-              .formatted(text.id().orElseThrow(), text.problem().orElseThrow().reason()));
+          problems.size() > MAX_NOTES
+              ? "More records are printed as bytes. With --json, each record has its reason."
+              : about(record, part, text)
+                  + ". "
+                  + reason
+                  + ". Such records are printed and searched as bytes.");
     }
   }
 
@@ -67,17 +78,14 @@ public final class SchemaNotes {
 
   private void tell(KafkaRecord<?, ?> record, String part, Supplier<Optional<SchemaText>> schema) {
     Optional<SchemaText> found = told.size() < MAX_NOTES ? schema.get() : Optional.empty();
-    Optional<SchemaId> id = found.flatMap(SchemaText::id);
-    if (id.isPresent() && !ambiguous.contains(id.get()) && told.add(part + id.get())) {
-      String why = found.get().problem().map(problem -> " (" + problem.reason() + ")").orElse("");
-      notes.accept(
-          "The %s at %s@%s: %s%s"
-              .formatted(
-                  part,
-                  RecordSource.partitionOf(record),
-                  record.offset(),
-                  found.get().label(),
-                  why));
+    Optional<SchemaId> id = found.filter(text -> text.problem().isEmpty()).flatMap(SchemaText::id);
+    if (id.isPresent() && told.add(part + id.get())) {
+      notes.accept(about(record, part, found.get()));
     }
+  }
+
+  private static String about(KafkaRecord<?, ?> record, String part, SchemaText text) {
+    return "The %s at %s@%s: %s"
+        .formatted(part, RecordSource.partitionOf(record), record.offset(), text.label());
   }
 }

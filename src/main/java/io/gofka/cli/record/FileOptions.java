@@ -14,7 +14,9 @@ final class FileOptions {
   private static final List<String> ONLY_FOR_CSV =
       List.of(
           "--delimiter",
-          "--header-line", "--column-names", "--decimal-mark",
+          "--header-line",
+          "--column-names",
+          "--decimal-mark",
           "--date-order",
           "--time-zone",
           "--json-columns",
@@ -30,7 +32,8 @@ final class FileOptions {
   @Option(
       names = "--key-column",
       paramLabel = "NAME",
-      description = "The column of CSV, or the field of JSON lines, that has the key. A column may also be named by its number, from 1.")
+      description =
+          "The column of CSV, or the field of JSON lines, that has the key. A column may also be named by its number, from 1.")
   private String keyColumn;
 
   @Option(
@@ -137,7 +140,8 @@ final class FileOptions {
   CsvOptions csvOptions(Optional<String> nullText) {
     return new CsvOptions(
         Optional.ofNullable(delimiter),
-        Optional.ofNullable(headerLine), columnNames == null ? List.of() : List.of(columnNames.split(",", -1)),
+        Optional.ofNullable(headerLine),
+        columnNames == null ? List.of() : List.of(columnNames.split(",", -1)),
         Optional.ofNullable(decimalMark),
         nullText,
         CellDates.of(Optional.ofNullable(dateOrder), Optional.ofNullable(timeZone)),

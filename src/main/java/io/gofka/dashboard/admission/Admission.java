@@ -1,6 +1,5 @@
 package io.gofka.dashboard.admission;
 
-import java.util.Optional;
 import io.gofka.common.HeapShare;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.call.Caller;
@@ -16,6 +15,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -102,7 +102,11 @@ public final class Admission {
   }
 
   /** The same for a route with a limit of its own. */
-  public <T> Future<T> admit(HttpServerRequest request, Caller caller, RequestKind kind, BodyLimit limit,
+  public <T> Future<T> admit(
+      HttpServerRequest request,
+      Caller caller,
+      RequestKind kind,
+      BodyLimit limit,
       BiFunction<Buffer, Claim, Future<T>> work) {
     Claim claim = new Claim(budget, user(request, caller));
     return Future.succeededFuture()
@@ -123,14 +127,15 @@ public final class Admission {
     return length == null ? 0 : Long.parseLong(length);
   }
 
-  private Future<Buffer> read(HttpServerRequest request, RequestKind kind, BodyLimit limit, Claim claim) {
- if (limit.bytes() == 0) {
+  private Future<Buffer> read(
+      HttpServerRequest request, RequestKind kind, BodyLimit limit, Claim claim) {
+    if (limit.bytes() == 0) {
       claim.require(kind.bytesFor(0, budget));
       return Future.succeededFuture(Buffer.buffer());
     }
     long declaredBytes = declaredBytes(request);
     limit.require(declaredBytes);
- claim.raiseTo(kind.bytesFor(declaredBytes, budget));
+    claim.raiseTo(kind.bytesFor(declaredBytes, budget));
     Promise<Void> whole = Promise.promise();
     ConnectionGuard guard = ConnectionGuard.of(request);
     if (guard == null || !guard.isOpen()) {
@@ -146,7 +151,7 @@ public final class Admission {
           try {
             long bytes = Math.max(declaredBytes, body.length() + part.length());
             limit.require(bytes);
- claim.raiseTo(kind.bytesFor(bytes, budget));
+            claim.raiseTo(kind.bytesFor(bytes, budget));
             body.appendBuffer(part);
           } catch (Refused refused) {
             whole.tryFail(refused);

@@ -53,7 +53,8 @@ public enum RequestKind {
   }
 
   /**
-   * The memory for a request with a body of this size. Even a small heap takes {@link #maxBodyBytes}.
+   * The memory for a request with a body of this size. Even a small heap takes {@link
+   * #maxBodyBytes}.
    */
   long bytesFor(long bodyBytes, HttpBudget budget) {
     long withoutBody =

@@ -1,9 +1,5 @@
 package io.gofka.dashboard.proxy;
 
-import io.gofka.schema.language.Utf8;
-import java.util.Optional;
-import java.io.Reader;
-import io.vertx.core.buffer.Buffer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,12 +9,14 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.Utf8;
 import io.gofka.tools.inspect.BadDataException;
 import io.gofka.tools.inspect.DataFormat;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.Reader;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -172,7 +170,9 @@ public final class ProxyBody {
 
   private byte[] key(String field) throws IOException {
     byte[] key = data(field);
-    return key != null && format == Format.JSON && settings.confluentKeys() ? ConfluentJson.of(field, key) : key;
+    return key != null && format == Format.JSON && settings.confluentKeys()
+        ? ConfluentJson.of(field, key)
+        : key;
   }
 
   private byte[] data(String field) throws IOException {

@@ -1,9 +1,5 @@
 package io.gofka.dashboard.proxy;
 
-import io.gofka.dashboard.admission.RequestKind;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.Set;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewRecord;
@@ -11,20 +7,20 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.admission.Claim;
+import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.area.message.WriteChecks;
 import io.gofka.dashboard.area.topic.TopicDefaults;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.ClientAnswers;
-import io.gofka.dashboard.call.Failures;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.proxy.ProxyBody.Entry;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -45,7 +41,12 @@ public final class ProxyProducer {
    * @param wantsSummary whether the answer is a {@link ProxyOutcomes#summary}
    */
   public record Request(
-      Caller caller, String topic, OptionalLong partition, ProxyBody.Format format, Buffer body, boolean wantsSummary) {}
+      Caller caller,
+      String topic,
+      OptionalLong partition,
+      ProxyBody.Format format,
+      Buffer body,
+      boolean wantsSummary) {}
 
   /**
    * What a valid body holds.
@@ -59,7 +60,8 @@ public final class ProxyProducer {
   private final Function<Caller, Future<Gofka>> clients;
   private final WriteChecks checks;
 
-  public ProxyProducer(DashboardContext context, ProxySettings settings, Function<Caller, Future<Gofka>> clients) {
+  public ProxyProducer(
+      DashboardContext context, ProxySettings settings, Function<Caller, Future<Gofka>> clients) {
     this.clients = clients;
     this.context = context;
     this.settings = settings;
@@ -93,8 +95,13 @@ public final class ProxyProducer {
     int partitions = checks.partitions(request.topic());
     return checks
         .prepare()
-        .compose(prepared -> context.vertx().executeBlocking(() -> check(request, partitions), false))
-        .compose(content -> clients.apply(request.caller()).compose(client -> sendAll(client, request, content, claim)))
+        .compose(
+            prepared -> context.vertx().executeBlocking(() -> check(request, partitions), false))
+        .compose(
+            content ->
+                clients
+                    .apply(request.caller())
+                    .compose(client -> sendAll(client, request, content, claim)))
         .map(outcomes -> request.wantsSummary() ? outcomes.summary() : outcomes.answer());
   }
 
@@ -120,11 +127,15 @@ public final class ProxyProducer {
     return new Content(records, used);
   }
 
-  private Future<ProxyOutcomes> sendAll(Gofka client, Request request, Content content, Claim claim) {
+  private Future<ProxyOutcomes> sendAll(
+      Gofka client, Request request, Content content, Claim claim) {
     String name = request.topic();
     requireWritable(name, content.partitions());
-    claim.raiseTo(RequestKind.bytesOfRecords(request.body().length()) + (long) BYTES_OF_OUTCOME * content.records());
-    claim.grow((long) BYTES_OF_SENT_RECORD * Math.min(content.records(), ProxySending.RECORDS_OF_PART));
+    claim.raiseTo(
+        RequestKind.bytesOfRecords(request.body().length())
+            + (long) BYTES_OF_OUTCOME * content.records());
+    claim.grow(
+        (long) BYTES_OF_SENT_RECORD * Math.min(content.records(), ProxySending.RECORDS_OF_PART));
 
     Topic<byte[], byte[]> topic = Topic.of(name, Codec.bytes(), Codec.bytes());
     Function<Entry, Future<SentRecord>> sender =

@@ -52,7 +52,9 @@ final class ProxySending {
               isLate = true;
               takeOutcomes();
               outcomes.giveUp();
-              return sent.failed() ? Future.failedFuture(sent.cause()) : Future.succeededFuture(outcomes);
+              return sent.failed()
+                  ? Future.failedFuture(sent.cause())
+                  : Future.succeededFuture(outcomes);
             });
   }
 

@@ -1,10 +1,7 @@
 package io.gofka.dashboard.web;
 
-import io.gofka.dashboard.proxy.ProxySettings;
-import io.gofka.dashboard.admission.BodyLimit;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.admission.BodyLimit;
 import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
@@ -17,6 +14,7 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.proxy.ProxyBody.Format;
 import io.gofka.dashboard.proxy.ProxyCodes;
 import io.gofka.dashboard.proxy.ProxyProducer;
+import io.gofka.dashboard.proxy.ProxySettings;
 import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -26,9 +24,11 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The routes of Confluent's REST Proxy v2 that produce. They are below the HTTP API's root, so that
@@ -80,10 +80,11 @@ record RestProxyRoutes(
         request,
         caller,
         RequestKind.RECORDS,
- new BodyLimit(producer.settings().maxBytes(), Optional.of(ProxySettings.MAX_BYTES)),
+        new BodyLimit(producer.settings().maxBytes(), Optional.of(ProxySettings.MAX_BYTES)),
         (body, claim) -> {
           var records =
-              new ProxyProducer.Request(caller, to.topic(), to.partition(), to.format(), body, isFluentBit(request));
+              new ProxyProducer.Request(
+                  caller, to.topic(), to.partition(), to.format(), body, isFluentBit(request));
           return calls.answer(
               PRODUCE.answering(allowed -> producer.send(records, claim)),
               fields,
@@ -112,7 +113,9 @@ record RestProxyRoutes(
     return !request.headers().contains(HttpHeaders.ORIGIN)
         && (languages == null || languages.equals("*"))
         && Stream.of(PATH + "/", prefix + PATH + "/")
-            .anyMatch(root -> request.path().startsWith(root) && context.normalizedPath().startsWith(root));
+            .anyMatch(
+                root ->
+                    request.path().startsWith(root) && context.normalizedPath().startsWith(root));
   }
 
   private static Target target(RoutingContext context) {

@@ -44,13 +44,16 @@ public final class Site {
     Bridge bridge = new Bridge(vertx, admission, feeds, calls, rights, guard, logins);
     Router router = Router.router(vertx);
     router.route().handler(context -> Answers.writeThrough(admission, context));
-    router.route().handler(context -> {
-      if (producer.isPresent() && RestProxyRoutes.isCalledByProgram(context, path)) {
-        context.next();
-      } else {
-        guard.checkHost(context);
-      }
-    });
+    router
+        .route()
+        .handler(
+            context -> {
+              if (producer.isPresent() && RestProxyRoutes.isCalledByProgram(context, path)) {
+                context.next();
+              } else {
+                guard.checkHost(context);
+              }
+            });
     router.route().handler(new ProxyPath(path)::remove);
     if (logins.singleSignOn().isPresent()) {
       new SingleSignOnRoutes(logins).addTo(router);

@@ -337,7 +337,9 @@ public final class NodeKeys {
               KeysWithoutEffect.of("node", Map.of("duration", NodeKeyForms.DURATION_RULE)),
               LoginKeys.KEYS,
               PageClientKeys.KEYS,
-              HTTP_KEYS, RestProxyKeys.KEYS, RegistryKeys.KEYS)
+              HTTP_KEYS,
+              RestProxyKeys.KEYS,
+              RegistryKeys.KEYS)
           .flatMap(section -> section.keys().stream())
           .toList();
 

@@ -17,18 +17,19 @@ public final class RestProxyKeys {
   private static final ConfigKey<Integer> MAX_BYTES =
       KEYS.add(
           ofNumber(ProxySettings.MAX_BYTES, "" + ProxySettings.DEFAULT_MAX_BYTES, 1, MOST_BYTES),
-          "Size of the largest body that /api/rest-proxy takes. A request must also fit into the"
+          "Size of the largest body that the REST Proxy takes. A request must also fit into the"
               + " node's memory for HTTP.");
 
   private static final ConfigKey<Integer> MAX_RECORDS =
       KEYS.add(
-          ofNumber(ProxySettings.MAX_RECORDS, "" + ProxySettings.DEFAULT_MAX_RECORDS, 1, MOST_RECORDS),
-          "Number of records that a request to /api/rest-proxy may have.");
+          ofNumber(
+              ProxySettings.MAX_RECORDS, "" + ProxySettings.DEFAULT_MAX_RECORDS, 1, MOST_RECORDS),
+          "Number of records that a request to the REST Proxy may have.");
 
   private static final ConfigKey<Boolean> CONFLUENT_KEYS =
       KEYS.add(
           ofSwitch(ProxySettings.CONFLUENT_KEYS, "false"),
-          "Whether /api/rest-proxy stores JSON keys as Confluent's REST Proxy does: without spaces,"
+          "Whether the REST Proxy stores JSON keys as Confluent's REST Proxy does: without spaces,"
               + " and with its spelling of numbers and escapes. Then keys keep their partitions after"
               + " a move. Otherwise a key is stored byte for byte. Give all nodes the same value.");
 

@@ -31,6 +31,9 @@ final class AvroToJson {
 
   private static final int MAX_VALUES_PER_BYTE = 100;
 
+  /** The largest numeric of PostgreSQL fits. The time for a decimal grows faster than its size. */
+  private static final int MAX_DECIMAL_BYTES = 64 << 10;
+
   /** The arguments of {@link Unions#needsName}. */
   private record Case(int branch, boolean isSpecial) {}
 
@@ -81,8 +84,8 @@ final class AvroToJson {
     if (--valuesLeft < 0) {
       throw new Misfit("is one of too many values for a record of this size");
     }
-    if (out.getOutputContext().getNestingDepth() > SchemaLimits.MAX_DEPTH) {
-      throw JsonToAvro.tooDeep();
+    if (out.getOutputContext().getNestingDepth() > SchemaLimits.MAX_SHOWN_DEPTH) {
+      throw JsonToAvro.tooDeep(SchemaLimits.MAX_SHOWN_DEPTH);
     }
     try {
       switch (schema.getType()) {
@@ -195,8 +198,8 @@ final class AvroToJson {
   private void bytes(Schema schema, byte[] bytes) throws IOException {
     Logical logical = Logical.of(schema);
     if (logical == Logical.DECIMAL) {
-      if (bytes.length > Logical.MAX_DIGITS) {
-        throw new Misfit("is a decimal of more than " + Logical.MAX_DIGITS + " bytes");
+      if (bytes.length > MAX_DECIMAL_BYTES) {
+        throw new Misfit("is a decimal of more than " + MAX_DECIMAL_BYTES + " bytes");
       }
       BigInteger digits = bytes.length == 0 ? BigInteger.ZERO : new BigInteger(bytes);
       int scale = ((LogicalTypes.Decimal) schema.getLogicalType()).getScale();

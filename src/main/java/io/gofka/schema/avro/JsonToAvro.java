@@ -64,14 +64,13 @@ final class JsonToAvro {
     }
   }
 
-  static IllegalArgumentException tooDeep() {
-    return new IllegalArgumentException(
-        "The record is nested deeper than " + SchemaLimits.MAX_DEPTH + " levels.");
+  static IllegalArgumentException tooDeep(int levels) {
+    return new IllegalArgumentException("The record is nested deeper than " + levels + " levels.");
   }
 
   private void value(Schema schema, JsonNode json, int depth) throws IOException {
     if (depth > SchemaLimits.MAX_DEPTH) {
-      throw tooDeep();
+      throw tooDeep(SchemaLimits.MAX_DEPTH);
     }
     if (++steps > MAX_STEPS || payload.size() > SchemaLimits.MAX_JSON_BYTES) {
       throw new IllegalArgumentException(

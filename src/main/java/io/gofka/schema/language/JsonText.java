@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -28,9 +29,14 @@ public final class JsonText {
   private static final int MAX_EXPONENT = 1_000;
   private static final int MAX_QUOTED = 60;
 
+  /** Numbers are copied as text, so their length costs no time. */
   private static final JsonFactory STREAMS =
       JsonFactory.builder()
-          .streamReadConstraints(limits().build())
+          .streamReadConstraints(
+              limits()
+                  .maxNestingDepth(SchemaLimits.MAX_SHOWN_DEPTH)
+                  .maxNumberLength(SchemaLimits.MAX_JSON_BYTES)
+                  .build())
           .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
           .build();
 
@@ -177,6 +183,11 @@ public final class JsonText {
                   ? ""
                   : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")");
     }
-    return new IllegalArgumentException("The text is not valid JSON: " + why, cause);
+    return new IllegalArgumentException(
+        (cause instanceof StreamConstraintsException
+                ? "The JSON is beyond a limit: "
+                : "The text is not valid JSON: ")
+            + why,
+        cause);
   }
 }

@@ -18,11 +18,19 @@ public final class JsonTokens {
     do {
       JsonToken token = in.currentToken();
       depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-      if (token.isNumeric()) {
+      if (isNotFinite(in)) {
+        out.writeString(in.getText());
+      } else if (token.isNumeric()) {
         out.writeNumber(in.getText());
       } else {
         out.copyCurrentEvent(in);
       }
     } while (depth > 0 && in.nextToken() != null);
+  }
+
+  /** Whether a lenient parser is at NaN or an infinity, which JSON has only as a string. */
+  public static boolean isNotFinite(JsonParser in) throws IOException {
+    return in.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+        && !Character.isDigit(in.getTextCharacters()[in.getTextOffset() + in.getTextLength() - 1]);
   }
 }

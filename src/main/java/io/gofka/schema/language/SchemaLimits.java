@@ -16,6 +16,11 @@ public final class SchemaLimits {
   /** Of braces and brackets in a schema's text, and of the parts of a record. */
   public static final int MAX_DEPTH = 100;
 
+  /**
+   * Of a record in Avro or JSON that is only shown. Protobuf's libraries end at {@link #MAX_DEPTH}.
+   */
+  public static final int MAX_SHOWN_DEPTH = 500;
+
   /** Of one record as JSON. */
   public static final int MAX_JSON_BYTES = 32 << 20;
 

@@ -147,7 +147,6 @@ public final class MessageIndexes {
   public List<Found> candidates(byte[] bytes, int payloadOffset) {
     Optional<Path> path = path(bytes, payloadOffset, true);
     return path.flatMap(this::find)
-        
         .or(() -> withoutZigzag(bytes, payloadOffset))
         .orElseThrow(
             () ->

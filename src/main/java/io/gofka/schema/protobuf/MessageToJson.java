@@ -11,6 +11,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.gofka.schema.language.JsonText;
@@ -125,7 +126,7 @@ final class MessageToJson {
       } else if (field != null && field.getType() == FieldDescriptor.Type.STRING) {
         // In proto2, the library would replace such bytes without a word.
         if (!in.readBytes().isValidUtf8()) {
-          throw new IOException(field.getFullName() + " is not UTF-8");
+          throw new InvalidProtocolBufferException(field.getFullName() + " is not UTF-8");
         }
       } else {
         int length = in.readRawVarint32();
@@ -166,13 +167,11 @@ final class MessageToJson {
     checkDepth(depth);
     Descriptor type = message.getDescriptorForType();
     if (!WellKnown.fitsForm(message)) {
-      out.writeStartObject();
-      out.writeBinaryField(WellKnown.BYTES, message.toByteArray());
-      out.writeEndObject();
+      asBytes(message);
       return;
     }
     switch (WellKnown.of(type)) {
-      case ANY -> any((String) get(message, 1), (ByteString) get(message, 2), depth);
+      case ANY -> any(message, depth);
       case TIMESTAMP ->
           out.writeString(timestamp((Long) get(message, 1), (Integer) get(message, 2)));
       case DURATION -> out.writeString(duration((Long) get(message, 1), (Integer) get(message, 2)));
@@ -193,6 +192,12 @@ final class MessageToJson {
         out.writeEndObject();
       }
     }
+  }
+
+  private void asBytes(Message message) throws IOException {
+    out.writeStartObject();
+    out.writeBinaryField(WellKnown.BYTES, message.toByteArray());
+    out.writeEndObject();
   }
 
   /** For a message whose JSON has no place for other fields. */
@@ -284,19 +289,29 @@ final class MessageToJson {
     }
   }
 
-  private void any(String typeUrl, ByteString content, int depth) throws IOException {
+  private void any(Message any, int depth) throws IOException {
+    String typeUrl = (String) get(any, 1);
+    ByteString content = (ByteString) get(any, 2);
+    Optional<Descriptor> type = WellKnown.content(typeUrl, symbols);
+    Optional<Message> inner;
+    try {
+      inner =
+          type.isEmpty() ? Optional.empty() : Optional.of(parse(type.get(), content, depth + 1));
+    } catch (InvalidProtocolBufferException otherContent) {
+      asBytes(any); // The record is valid whatever the content of an Any is.
+      return;
+    }
     out.writeStartObject();
     if (!typeUrl.isEmpty()) {
       out.writeStringField(WellKnown.TYPE, typeUrl);
     }
-    Optional<Descriptor> type = WellKnown.content(typeUrl, symbols);
-    if (type.isEmpty()) {
+    if (inner.isEmpty()) {
       unknown(content);
     } else if (WellKnown.of(type.get()) == WellKnown.NONE) {
-      fields(parse(type.get(), content, depth + 1), depth + 1);
+      fields(inner.get(), depth + 1);
     } else {
       out.writeFieldName("value");
-      message(parse(type.get(), content, depth + 1), depth + 1);
+      message(inner.get(), depth + 1);
     }
     out.writeEndObject();
   }

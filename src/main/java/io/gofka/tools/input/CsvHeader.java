@@ -1,12 +1,12 @@
 package io.gofka.tools.input;
 
-import java.util.stream.IntStream;
-import java.util.ArrayList;
 import io.gofka.common.Counts;
 import io.gofka.tools.input.CsvRows.Row;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The header of a CSV file.
@@ -28,12 +28,15 @@ public record CsvHeader(char delimiter, List<String> columns) {
     for (String name : columns) {
       if (!name.isEmpty() && !names.add(name)) {
         throw new BadLineException(
-            "two columns are named '%.60s'; rename one, or set --column-names and --header-line".formatted(name));
+            "two columns are named '%.60s'; rename one, or set --column-names and --header-line"
+                .formatted(name));
       }
     }
   }
 
-  /** The column that an option means: by its name, its name in another case, or its number from 1. */
+  /**
+   * The column that an option means: by its name, its name in another case, or its number from 1.
+   */
   int indexOf(String named) throws BadLineException {
     if (!named.isEmpty() && columns.contains(named)) {
       return columns.indexOf(named);
@@ -54,7 +57,8 @@ public record CsvHeader(char delimiter, List<String> columns) {
       return Integer.parseInt(named) - 1;
     }
     throw new BadLineException(
-        "there is no column '%.60s'; the header has: %.400s".formatted(named, String.join(", ", columns)));
+        "there is no column '%.60s'; the header has: %.400s"
+            .formatted(named, String.join(", ", columns)));
   }
 
   List<String> namesOf(List<String> named) throws BadLineException {
@@ -83,11 +87,12 @@ public record CsvHeader(char delimiter, List<String> columns) {
     }
     boolean isHeader = columns.size() > 1;
     for (int i = 0; i < columns.size(); i++) {
-      
+
       isHeader = isHeader && cells.get(i).replace("\uFEFF", "").strip().equals(columns.get(i));
     }
     if (isHeader) {
-      throw new BadLineException("repeats the header; remove the row, or set --header-line if it is the only header");
+      throw new BadLineException(
+          "repeats the header; remove the row, or set --header-line if it is the only header");
     }
   }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The records of a CSV file: a record for each row below the header that isn't empty. */
 public final class CsvInput implements RecordInput {
@@ -92,6 +91,12 @@ public final class CsvInput implements RecordInput {
     if (!csv.hasHeaderRow()) {
       header = new CsvHeader(found.delimiter(), csv.columnNames());
       firstRowLine = found.line();
+      if (found.mayBeginWithTitle()) {
+        options
+            .warnings()
+            .accept(
+                "this row is taken as a record; if it is a title, set --header-line to the title's last line");
+      }
       return;
     }
     Row row =
@@ -107,7 +112,10 @@ public final class CsvInput implements RecordInput {
           "is the first row after line %s, which has no header; correct --header-line"
               .formatted(csv.headerLine().get()));
     }
-    header = csv.columnNames().isEmpty() ? CsvHeader.of(found.delimiter(), row) : new CsvHeader(found.delimiter(), csv.columnNames());
+    header =
+        csv.columnNames().isEmpty()
+            ? CsvHeader.of(found.delimiter(), row)
+            : new CsvHeader(found.delimiter(), csv.columnNames());
     if (found.index() > 0) {
       options
           .warnings()

@@ -13,14 +13,19 @@ import java.util.Optional;
  */
 public record CsvOptions(
     Optional<String> delimiter,
-    Optional<Long> headerLine, List<String> columnNames, Optional<String> decimalMark,
+    Optional<Long> headerLine,
+    List<String> columnNames,
+    Optional<String> decimalMark,
     Optional<String> nullText,
     CellDates dates,
     List<String> jsonColumns,
     List<String> skipColumns,
     boolean table) {
   public static final CsvOptions DEFAULT =
-      new CsvOptions(Optional.empty(), Optional.empty(), List.of(),
+      new CsvOptions(
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
           Optional.empty(),
           Optional.empty(),
           CellDates.UNKNOWN,
@@ -47,9 +52,12 @@ public record CsvOptions(
       throw new IllegalArgumentException(
           "The decimal mark must be '.' or ',', not '" + decimalMark.get() + "'");
     }
-    if (columnNames.size() > CsvHeader.MAX_COLUMNS || (!columnNames.isEmpty() && columnNames.get(columnNames.size() - 1).isBlank())) {
+    if (columnNames.size() > CsvHeader.MAX_COLUMNS
+        || (!columnNames.isEmpty() && columnNames.get(columnNames.size() - 1).isBlank())) {
       throw new IllegalArgumentException(
-          "The column names must be up to " + CsvHeader.MAX_COLUMNS + " names, without a comma at the end");
+          "The column names must be up to "
+              + CsvHeader.MAX_COLUMNS
+              + " names, without a comma at the end");
     }
     columnNames = columnNames.stream().map(String::strip).toList();
     jsonColumns = jsonColumns.stream().map(String::strip).toList();
@@ -62,7 +70,15 @@ public record CsvOptions(
 
   /** With each column under its name in the header. */
   CsvOptions namedAsIn(CsvHeader header) throws BadLineException {
-    return new CsvOptions(delimiter, headerLine, columnNames, decimalMark, nullText, dates,
-        header.namesOf(jsonColumns), header.namesOf(skipColumns), table);
+    return new CsvOptions(
+        delimiter,
+        headerLine,
+        columnNames,
+        decimalMark,
+        nullText,
+        dates,
+        header.namesOf(jsonColumns),
+        header.namesOf(skipColumns),
+        table);
   }
 }

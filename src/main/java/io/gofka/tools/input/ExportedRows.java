@@ -62,7 +62,9 @@ final class ExportedRows implements CsvInput.RowFormat {
     this.options = options;
     this.dates = csv.dates();
     this.converter = new CellJson(header, csv);
-    this.keyColumn = KeyColumn.of(header, options).filter(key -> !(key.name().equals("key") && isPart("key", csv)));
+    this.keyColumn =
+        KeyColumn.of(header, options)
+            .filter(key -> !(key.name().equals("key") && isPart("key", csv)));
     this.formatsColumn =
         csv.skipColumns().contains(CsvFormats.COLUMN)
             ? -1

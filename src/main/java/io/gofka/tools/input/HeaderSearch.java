@@ -42,7 +42,8 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
       readings.add(reading);
       List<Row> rows = reading.filledRowsFrom(firstLine);
       // Writers don't quote a '|', so a single column of such texts would look like a titled table.
-      boolean mayHaveTitle = options.headerLine().isEmpty() && options.hasHeaderRow() && delimiter != '|';
+      boolean mayHaveTitle =
+          options.headerLine().isEmpty() && options.hasHeaderRow() && delimiter != '|';
       tries.add(new HeaderSearch(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0));
     }
     LongPredicate isQuoted = CsvStart.quotedLines(readings);
@@ -106,6 +107,10 @@ record HeaderSearch(char delimiter, List<Row> rows, int index) {
         .filter(row -> !isQuoted.test(row.line()))
         .filter(row -> row.width() <= width && row.cells().size() >= width)
         .count();
+  }
+
+  boolean mayBeginWithTitle() {
+    return titleRows(rows) > 0;
   }
 
   long line() {

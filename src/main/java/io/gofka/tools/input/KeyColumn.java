@@ -1,6 +1,5 @@
 package io.gofka.tools.input;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.schema.language.JsonKind;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The column that the user has chosen for the keys. */
 final class KeyColumn {
@@ -22,7 +22,9 @@ final class KeyColumn {
     this.options = options;
     Function<List<String>, Set<JsonKind>> schema = path -> options.schemas().kindsAt("key", path);
     Optional<List<String>> field =
-        Stream.of(List.of(named), List.of(name)).filter(path -> !schema.apply(path).isEmpty()).findFirst();
+        Stream.of(List.of(named), List.of(name))
+            .filter(path -> !schema.apply(path).isEmpty())
+            .findFirst();
     if (field.isPresent()) {
       json = ColumnTree.object();
       json.add(field.get(), ColumnTree.column(index, name, schema.apply(field.get())), schema);
@@ -33,7 +35,9 @@ final class KeyColumn {
 
   static Optional<KeyColumn> of(CsvHeader header, RowOptions options) throws BadLineException {
     Optional<String> named = options.keyColumn();
-    return named.isEmpty() ? Optional.empty() : Optional.of(new KeyColumn(header, named.get(), options));
+    return named.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new KeyColumn(header, named.get(), options));
   }
 
   /** As the header has it. */

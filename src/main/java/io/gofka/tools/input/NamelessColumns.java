@@ -33,7 +33,8 @@ final class NamelessColumns {
     for (String json : csv.jsonColumns()) {
       if (header.columns().get(header.indexOf(json)).isEmpty()) {
         throw new BadLineException(
-            "column %s of --json-columns has no name; set --column-names and --header-line".formatted(json));
+            "column %s of --json-columns has no name; set --column-names and --header-line"
+                .formatted(json));
       }
     }
   }

@@ -12,9 +12,11 @@
  *   <li>Empty rows are skipped. A title of up to ten rows above the header is skipped with a
  *       warning.
  *   <li>A header with a number or a date is refused unless its line is given.
- *   <li>{@code --column-names} stands for a missing header. With {@code --header-line}, it replaces that line.
+ *   <li>{@code --column-names} stands for a missing header. With {@code --header-line}, it replaces
+ *       that line.
  *   <li>An option names a column as the header does, in another case, or by its number from 1.
- *   <li>A column without a name must be empty, skipped, or the key. A first column of whole numbers without a name is left out with a warning.
+ *   <li>A column without a name must be empty, skipped, or the key. A first column of whole numbers
+ *       without a name is left out with a warning.
  *   <li>A row needs a cell for each column, and has at most 4 Mi characters.
  *   <li>A cell is text, unless the schema or {@code --json-columns} says otherwise. {@code ="007"}
  *       is the text 007.

@@ -105,7 +105,8 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns, boolean wit
 
   @Override
   public void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
-    DecodedRecord decoded = decoder.decode(record);
+    DecodedRecord decoded =
+        withFormats ? decoder.decode(record).restorable() : decoder.decode(record);
     writeRow(
         row(
             column -> column.cell(decoded).map(CsvPrinter::cell).orElse(""),

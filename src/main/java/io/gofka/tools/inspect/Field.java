@@ -63,7 +63,7 @@ public final class Field {
   public static List<String> namesIn(DecodedRecord record) {
     List<String> names = new ArrayList<>();
     if (record.value() != null) {
-      try (JsonParser parser = JsonText.FACTORY.createParser(record.value())) {
+      try (JsonParser parser = JsonText.lenientParser(record.value())) {
         if (parser.nextToken() == JsonToken.START_OBJECT) {
           addNames(parser, "value", names);
         }

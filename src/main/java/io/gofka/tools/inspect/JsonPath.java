@@ -2,6 +2,7 @@ package io.gofka.tools.inspect;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.gofka.schema.language.JsonTokens;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -28,7 +29,7 @@ record JsonPath(List<Step> steps) {
 
   /** Whether a value at this path passes the test. Bytes that aren't JSON have no values. */
   boolean anyMatch(byte[] json, LastArray lastArray, Predicate<FieldValue> test) {
-    try (JsonParser parser = JsonText.FACTORY.createParser(json)) {
+    try (JsonParser parser = JsonText.lenientParser(json)) {
       return parser.nextToken() != null && anyMatch(parser, 0, lastArray, test);
     } catch (IOException notJson) {
       return false;
@@ -74,6 +75,6 @@ record JsonPath(List<Step> steps) {
     JsonToken token = parser.currentToken();
     return new FieldValue(
         token.isStructStart() ? JsonText.compact(parser) : parser.getText(),
-        token != JsonToken.VALUE_STRING);
+        token != JsonToken.VALUE_STRING && !JsonTokens.isNotFinite(parser));
   }
 }

@@ -5,26 +5,55 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.gofka.schema.language.JsonTokens;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /** Users' JSON, read token by token: every number stays as it was written. */
 final class JsonText {
   static final JsonFactory FACTORY =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
           .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
           .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
           .build();
 
+  private static final Pattern HALF_OF_PAIR = Pattern.compile("\\p{Cs}");
+
   private JsonText() {}
 
+  /** For finding fields. It also reads NaN and Infinity, which Python writes without quotes. */
+  static JsonParser lenientParser(byte[] json) throws IOException {
+    return FACTORY
+        .createParser(json)
+        .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature());
+  }
+
+  /** A string may hold half of a surrogate pair, which UTF-8 can store only as an escape. */
+  private static String withEscapedHalves(String json) {
+    for (int i = 0; i < json.length(); i++) {
+      if (Character.isSurrogate(json.charAt(i))) {
+        return HALF_OF_PAIR
+            .matcher(json)
+            .replaceAll(half -> "\\\\u" + HexFormat.of().toHexDigits(half.group().charAt(0)));
+      }
+    }
+    return json;
+  }
+
   static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    return '"'
+        + withEscapedHalves(new String(JsonStringEncoder.getInstance().quoteAsString(text)))
+        + '"';
   }
 
   /** What a string stands for, or else the JSON itself; in UTF-8. */
@@ -73,7 +102,7 @@ final class JsonText {
     try (JsonGenerator out = FACTORY.createGenerator(text)) {
       JsonTokens.copyValue(parser, out);
     }
-    return text.toString();
+    return withEscapedHalves(text.toString());
   }
 
   /** Whether the bytes begin as an object, an array or a string does. */

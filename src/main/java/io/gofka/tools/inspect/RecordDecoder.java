@@ -64,10 +64,12 @@ public record RecordDecoder(
   private Optional<SchemaText> read(
       KafkaRecord<?, ?> record, String part, byte[] data, Optional<Candidate> withId) {
     Optional<SchemaText> byId = withId.flatMap(found -> schemas.get().read(found));
-    if (fits(byId) || withId.filter(found -> found.envelope().inHeader()).isPresent()) {
-      return byId;
+    boolean idDecides =
+        fits(byId) || withId.filter(found -> found.envelope().inHeader()).isPresent();
+    Optional<SchemaText> byChoice = idDecides ? Optional.empty() : chosen.read(part, data);
+    if (byChoice.isEmpty() && byId.flatMap(SchemaText::problem).isPresent()) {
+      schemas.get().noteProblem(record, part, byId.get());
     }
-    Optional<SchemaText> byChoice = chosen.read(part, data);
     if (byChoice.isPresent() && !fits(byChoice)) {
       chosen.noteMisfit(record, part, byChoice.get());
     }

@@ -1,6 +1,7 @@
 package io.gofka.tools.inspect;
 
 import io.gofka.client.Header;
+import io.gofka.client.KafkaRecord;
 import io.gofka.client.value.SchemaIdHeader;
 import io.gofka.common.Clock;
 import io.gofka.common.internals.Contexts;
@@ -13,6 +14,7 @@ import io.gofka.schema.language.AmbiguousMessageException;
 import io.gofka.schema.language.ParsedSchema;
 import io.gofka.tools.inspect.SchemaText.Problem;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,15 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * The schemas that one reader of records has met. Thread-safe.
  *
  * <p>Other data begins with a zero byte too. So eight bytes, which may be an int64, are only read
- * with a schema of the subject TOPIC-key or TOPIC-value. They, and data that begins with a very
- * large id or a GUID, are doubtful: few such ids are looked up in vain, and none is called unknown.
+ * with a schema of the subject TOPIC-key or TOPIC-value, or with a schema that other records of the
+ * topic have. If another schema fits them, they are ambiguous. They, and data that begins with a
+ * very large id or a GUID, are doubtful: few such ids are looked up in vain, and none is called
+ * unknown.
  */
 public final class RecordSchemas {
   static final int MAX_MISSES = 100;
@@ -46,6 +49,7 @@ public final class RecordSchemas {
   private static final long DEFAULT_WAIT_MS = 10_000;
   private static final int MAX_USUAL_ID = 1 << 24;
   private static final int MAX_IDS = 10_000;
+  private static final String AMBIGUOUS = "ambiguous";
 
   /**
    * A key or value that has the id of a schema, or seems to.
@@ -73,14 +77,23 @@ public final class RecordSchemas {
       return mayBeNumber() || !isUsual;
     }
 
-    /** Of its own subject if that has the id, and there the last version. */
-    Optional<SubjectVersion> nameAmong(List<SubjectVersion> uses) {
+    /** The last version with the id in the subject TOPIC-key or TOPIC-value. */
+    Optional<SubjectVersion> ownAmong(List<SubjectVersion> uses) {
       String own = topic + "-" + part;
-      return uses.stream()
-          .filter(use -> use.subject().equals(own))
-          .reduce((first, later) -> later)
-          .or(() -> mayBeNumber() ? Optional.empty() : uses.stream().findFirst());
+      return uses.stream().filter(use -> use.subject().equals(own)).reduce((first, later) -> later);
     }
+
+    Use use() {
+      return new Use(topic, part, id());
+    }
+  }
+
+  private record Use(String topic, String part, SchemaId id) {}
+
+  /** Hears of each key or value that its schema doesn't turn into JSON, as it is read. */
+  @FunctionalInterface
+  public interface ProblemListener {
+    void onProblem(KafkaRecord<?, ?> record, String part, SchemaText text);
   }
 
   private record Kind(String part, boolean isDoubtful) {}
@@ -89,12 +102,13 @@ public final class RecordSchemas {
   private final Clock clock;
   private final long waitMs;
   private final Map<SchemaId, List<SubjectVersion>> uses = new HashMap<>();
+  private final Set<Use> certainUses = new HashSet<>();
   private final Map<SchemaId, Problem> unparsable = new HashMap<>();
   private final Map<Kind, Set<SchemaId>> misses = new HashMap<>();
   private long missesSinceMs;
   private long pausedUntilMs = Long.MIN_VALUE;
   private volatile Future<SchemaCache> cache;
-  private volatile Consumer<SchemaText> ambiguities = text -> {};
+  private volatile ProblemListener listener = (record, part, text) -> {};
   private volatile Optional<Throwable> trouble = Optional.empty();
 
   /**
@@ -111,11 +125,12 @@ public final class RecordSchemas {
     this.waitMs = waitMs;
   }
 
-  /**
-   * The listener hears of each key or value that can be several Protobuf messages, as it is read.
-   */
-  public void onAmbiguous(Consumer<SchemaText> listener) {
-    ambiguities = listener;
+  public void onProblem(ProblemListener listener) {
+    this.listener = listener;
+  }
+
+  void noteProblem(KafkaRecord<?, ?> record, String part, SchemaText text) {
+    listener.onProblem(record, part, text);
   }
 
   /** The last reason why a schema could not be fetched, other than that there is none. */
@@ -144,7 +159,8 @@ public final class RecordSchemas {
 
   private synchronized Optional<SchemaCache.Entry> entry(Candidate data) {
     List<SubjectVersion> known = uses.get(data.id());
-    return known == null || (data.mayBeNumber() && data.nameAmong(known).isEmpty())
+    return known == null
+            || (data.mayBeNumber() && known.isEmpty() && !certainUses.contains(data.use()))
         ? Optional.empty()
         : cache.result().known(data.id());
   }
@@ -182,7 +198,7 @@ public final class RecordSchemas {
                 isMissing(cause) ? Future.succeededFuture(List.of()) : Future.failedFuture(cause))
         .compose(
             names ->
-                data.mayBeNumber() && data.nameAmong(names).isEmpty()
+                data.mayBeNumber() && names.isEmpty()
                     ? Future.succeededFuture(names)
                     : schemas.byId(data.id()).map(names));
   }
@@ -225,38 +241,76 @@ public final class RecordSchemas {
 
   /** Empty for what is probably other data. */
   Optional<SchemaText> read(Candidate data) {
-    Optional<SchemaCache.Entry> entry;
+    SchemaCache.Entry entry;
     Optional<SubjectVersion> name;
-    Optional<Problem> problem;
+    boolean mayBeNumber;
     synchronized (this) {
-      problem = Optional.ofNullable(unparsable.get(data.id()));
-      entry = entry(data);
-      name = entry.flatMap(known -> data.nameAmong(uses.get(data.id())));
-    }
-    SchemaId id = entry.<SchemaId>map(known -> new SchemaId.Id(known.id())).orElse(data.id());
-    Envelope envelope = data.envelope();
-    try {
-      if (entry.isPresent()) {
-        ParsedSchema schema = entry.get().parsed();
-        String json = line(schema.toJson(envelope.bytes(), envelope.payloadOffset()));
-        Optional<String> message = schema.messageIn(envelope.bytes(), envelope.payloadOffset());
-        return Optional.of(new SchemaText(id, name, Optional.of(json), message, Optional.empty()));
+      Optional<SchemaCache.Entry> known = entry(data);
+      if (known.isEmpty()) {
+        Optional<Problem> problem = Optional.ofNullable(unparsable.get(data.id()));
+        return Optional.of(
+                new SchemaText(
+                    data.id(), Optional.empty(), Optional.empty(), Optional.empty(), problem))
+            .filter(unread -> problem.isPresent() || !data.isDoubtful());
       }
-    } catch (AmbiguousMessageException several) {
-      var text =
-          new SchemaText(
-              id,
-              name,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.of(new Problem("ambiguous", several.getMessage())));
-      ambiguities.accept(text);
-      return Optional.of(text);
-    } catch (IllegalArgumentException | BadDataException other) {
-      problem = Optional.of(Problem.misfit(other));
+      entry = known.get();
+      List<SubjectVersion> names = uses.get(data.id());
+      Optional<SubjectVersion> own = data.ownAmong(names);
+      name = own.or(() -> names.stream().findFirst());
+      mayBeNumber = own.isEmpty() && !isCertain(data);
     }
-    return Optional.of(new SchemaText(id, name, Optional.empty(), Optional.empty(), problem))
-        .filter(unread -> !data.isDoubtful());
+    SchemaText text = read(data.envelope(), entry, name);
+    return mayBeNumber
+        ? text.json().map(json -> unread(entry, name, numberOr(data, json)))
+        : Optional.of(text);
+  }
+
+  /** Whether the data, or earlier data in its place, has an id that can't be part of a number. */
+  private boolean isCertain(Candidate data) {
+    if (data.mayBeNumber()) {
+      return certainUses.contains(data.use());
+    }
+    if (certainUses.size() >= MAX_IDS) {
+      certainUses.clear();
+    }
+    certainUses.add(data.use());
+    return true;
+  }
+
+  private static Problem numberOr(Candidate data, String json) {
+    return new Problem(
+        AMBIGUOUS,
+        "It is the int64 %s or %.200s: it has eight bytes, and the schema is not in the subject %s-%s."
+            .formatted(
+                ByteBuffer.wrap(data.envelope().bytes()).getLong(),
+                json,
+                data.topic(),
+                data.part()));
+  }
+
+  private static SchemaText read(
+      Envelope data, SchemaCache.Entry entry, Optional<SubjectVersion> name) {
+    try {
+      ParsedSchema schema = entry.parsed();
+      String json = line(schema.toJson(data.bytes(), data.payloadOffset()));
+      Optional<String> message = schema.messageIn(data.bytes(), data.payloadOffset());
+      return new SchemaText(
+          new SchemaId.Id(entry.id()), name, Optional.of(json), message, Optional.empty());
+    } catch (AmbiguousMessageException several) {
+      return unread(entry, name, new Problem(AMBIGUOUS, several.getMessage()));
+    } catch (IllegalArgumentException | BadDataException other) {
+      return unread(entry, name, Problem.misfit(other));
+    }
+  }
+
+  private static SchemaText unread(
+      SchemaCache.Entry entry, Optional<SubjectVersion> name, Problem problem) {
+    return new SchemaText(
+        new SchemaId.Id(entry.id()),
+        name,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(problem));
   }
 
   private static String line(byte[] json) throws BadDataException {

@@ -1,24 +1,24 @@
 package io.gofka.dashboard.proxy;
 
-import io.gofka.dashboard.proxy.ProxyBody.Entry;
-import io.vertx.core.buffer.Buffer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.proxy.ProxyBody.Entry;
 import io.gofka.dashboard.proxy.ProxyBody.Format;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +90,9 @@ class ProxyBodyTest {
   void otherEncodingsAndTooManyRecordsAreRefused() {
     assertRefused("400 The body is not in UTF-8", new byte[] {'"', (byte) 0xe4, '"'});
     assertRefused(
-        "413", ("{\"records\":[{}" + ",{}".repeat(ProxySettings.DEFAULT_MAX_RECORDS) + "]}").getBytes(UTF_8));
+        "413",
+        ("{\"records\":[{}" + ",{}".repeat(ProxySettings.DEFAULT_MAX_RECORDS) + "]}")
+            .getBytes(UTF_8));
   }
 
   private static List<Entry> read(byte[] bytes, Format format, ProxySettings settings) {
@@ -103,9 +105,12 @@ class ProxyBodyTest {
   void jsonKeepsItsBytesAtEveryPlaceOfALongBody() {
     List<String> kinds = List.of("%s", "-%s.50", "\"ü%s\"", "[%s ]", "true", "{\"ä\": %s}");
     List<String> values =
-        IntStream.range(0, 100_000).mapToObj(i -> kinds.get(i % kinds.size()).formatted(i)).toList();
+        IntStream.range(0, 100_000)
+            .mapToObj(i -> kinds.get(i % kinds.size()).formatted(i))
+            .toList();
     String body =
-        values.stream().collect(Collectors.joining("},{\"value\":", "{\"records\":[{\"value\":", "}]}"));
+        values.stream()
+            .collect(Collectors.joining("},{\"value\":", "{\"records\":[{\"value\":", "}]}"));
 
     assertEquals(
         values,
@@ -138,7 +143,8 @@ class ProxyBodyTest {
     var jackson = new ObjectMapper();
     Entry entry = withConfluentKeys(sent, Format.JSON);
 
-    assertArrayEquals(jackson.writeValueAsBytes(jackson.readTree(sent.getBytes(UTF_8))), entry.key());
+    assertArrayEquals(
+        jackson.writeValueAsBytes(jackson.readTree(sent.getBytes(UTF_8))), entry.key());
     assertEquals(stored, new String(entry.key(), UTF_8));
     assertEquals(sent, new String(entry.value(), UTF_8));
   }

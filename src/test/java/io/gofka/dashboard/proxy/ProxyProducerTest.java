@@ -43,14 +43,16 @@ class ProxyProducerTest {
     var producer =
         new ProxyProducer(
             AllAreas.context(vertx, cluster, new ChaosExtension(false, Optional.empty())),
-            ProxySettings.DEFAULT, caller -> Future.succeededFuture());
+            ProxySettings.DEFAULT,
+            caller -> Future.succeededFuture());
     var request =
         new ProxyProducer.Request(
             Caller.ANYBODY,
             "orders",
             OptionalLong.empty(),
             ProxyBody.Format.JSON,
-            Buffer.buffer("{\"records\":[{\"partition\":0},{\"partition\":1}]}"), false);
+            Buffer.buffer("{\"records\":[{\"partition\":0},{\"partition\":1}]}"),
+            false);
 
     Refused refused = assertThrows(Refused.class, () -> producer.send(request, null).await());
 

@@ -1,7 +1,5 @@
 package io.gofka.dashboard.proxy;
 
-import io.gofka.node.TestVertx;
-import io.gofka.support.Hang;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.SentRecord;
 import io.gofka.dashboard.admission.Claims;
 import io.gofka.dashboard.call.Refused;
-import io.vertx.core.Future;
+import io.gofka.node.TestVertx;
+import io.gofka.support.Hang;
 import io.vertx.core.Promise;
 import io.vertx.core.Timer;
 import io.vertx.core.Vertx;

@@ -1,16 +1,15 @@
 package io.gofka.dashboard.web;
 
-import io.gofka.dashboard.admission.RawConnection;
-import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.dashboard.DashboardSettings;
+import io.gofka.dashboard.admission.RawConnection;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -60,7 +59,10 @@ class RestProxyRoutesTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) {
-    node = new SecuredNode(folder, SecuredNode.LOCKED + "http.path: /kafka\nhttp.rest_proxy_max_bytes: " + MAX_BYTES);
+    node =
+        new SecuredNode(
+            folder,
+            SecuredNode.LOCKED + "http.path: /kafka\nhttp.rest_proxy_max_bytes: " + MAX_BYTES);
     node.addUser("ann");
     create("empty", "");
     node.allow("ann", "write", "topic", "missing");
@@ -232,13 +234,7 @@ class RestProxyRoutesTest {
   @Test
   void bodyLimitAndOriginCheckApply() {
     assertEquals(
-        413,
-        post(
-                "ann",
-                "/topics/empty",
-                "json",
-                RECORD + " ".repeat(MAX_BYTES))
-            .statusCode());
+        413, post("ann", "/topics/empty", "json", RECORD + " ".repeat(MAX_BYTES)).statusCode());
     assertEquals(
         403,
         node.send(
@@ -303,7 +299,8 @@ class RestProxyRoutesTest {
     assertEquals(0, send("slow/partitions/1", "json", "{'value':1}").get(0).getInteger("offset"));
   }
 
-  private static RawConnection.Answer ask(String path, String body, String... headers) throws IOException {
+  private static RawConnection.Answer ask(String path, String body, String... headers)
+      throws IOException {
     String json = body.replace('\'', '"');
     try (var connection = new RawConnection(node.page().getPort())) {
       return connection
@@ -338,7 +335,9 @@ class RestProxyRoutesTest {
   }
 
   private static String records(IntStream numbers, String value) {
-    return numbers.mapToObj(("{'value':" + value + "}")::formatted).collect(Collectors.joining(","));
+    return numbers
+        .mapToObj(("{'value':" + value + "}")::formatted)
+        .collect(Collectors.joining(","));
   }
 
   @Test
@@ -348,12 +347,16 @@ class RestProxyRoutesTest {
     String records = records(IntStream.range(0, 25_000), value);
     String path = "chunk/partitions/0";
 
-    assertEquals(422, post("ann", "/topics/" + path, "json", "{'records':[" + records + ",7]}").statusCode());
+    assertEquals(
+        422,
+        post("ann", "/topics/" + path, "json", "{'records':[" + records + ",7]}").statusCode());
     assertEquals(
         IntStream.range(0, 25_000).boxed().toList(),
         send(path, "json", records).stream().map(entry -> entry.getInteger("offset")).toList());
     assertEquals(
-        IntStream.range(0, 25_000).mapToObj(("null " + value.replace('\'', '"'))::formatted).toList(),
+        IntStream.range(0, 25_000)
+            .mapToObj(("null " + value.replace('\'', '"'))::formatted)
+            .toList(),
         stored("chunk", 0));
   }
 
@@ -368,7 +371,9 @@ class RestProxyRoutesTest {
     var refused = ask(RestProxyRoutes.PATH + "/topics/keyed", body, headers);
 
     assertEquals(List.of(200, 500), List.of(written.status(), refused.status()));
-    assertTrue(written.body().length() < 1_000 && written.body().contains("\"offset\":199"), written.body());
+    assertTrue(
+        written.body().length() < 1_000 && written.body().contains("\"offset\":199"),
+        written.body());
     assertTrue(refused.body().contains("200 of 200 records have an error"), refused.body());
     assertEquals(200, stored("lines", 0).size());
   }

@@ -109,7 +109,8 @@ class ProtobufCheckerTest {
     byte[] right = HexFormat.of().parseHex(zigzag + message);
 
     ORDER.check(right, 0);
-    String reason = assertThrows(IllegalArgumentException.class, () -> ORDER.check(old, 0)).getMessage();
+    String reason =
+        assertThrows(IllegalArgumentException.class, () -> ORDER.check(old, 0)).getMessage();
     assertTrue(reason.contains("shop.Event") && reason.contains("zigzag"), reason);
     assertArrayEquals(ORDER.toJson(right, 0), ORDER.toJson(old, 0));
   }

@@ -167,4 +167,14 @@ class ProtobufJsonTest {
     // The mask "aB", which would come back as "a_b".
     assertContains("'mask':{'@bytes':'CgJhQg=='}", json(SCHEMA, hex("007a040a026142")));
   }
+
+  @Test
+  void anyWhoseContentIsNotItsTypeIsShownAsBytes() {
+    // The type is x/p.Node, and the content is the byte ff.
+    byte[] record = hex("00720d0a08782f702e4e6f64651201ff");
+    String shown = json(SCHEMA, record);
+
+    assertContains("'any':[{'@bytes':'Cgh4L3AuTm9kZRIB/w=='}]", shown);
+    assertEquals(shown, json(SCHEMA, payload(SCHEMA, shown)));
+  }
 }

@@ -237,7 +237,9 @@ class HttpFloodIT {
   void wholeChunksOfLogLinesAtOnceAreWrittenOrRefused() throws IOException {
     for (int letters : List.of(200, 1)) {
       String line =
-          "{\"value\":{\"@timestamp\":\"2027-01-01T00:00:00.000000000Z\",\"log\":\"" + "x".repeat(letters) + "\"}}";
+          "{\"value\":{\"@timestamp\":\"2027-01-01T00:00:00.000000000Z\",\"log\":\""
+              + "x".repeat(letters)
+              + "\"}}";
       int lines = 2_048_000 / (19 + letters);
       String body = "{\"records\":[" + line + ("," + line).repeat(lines - 1) + "]}";
       byte[] unfinished = Arrays.copyOf(body.getBytes(UTF_8), body.length() - 1);

@@ -1,6 +1,5 @@
 package io.gofka.tools.input;
 
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +205,8 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.of(delimiter),
-            Optional.empty(), List.of(),
+            Optional.empty(),
+            List.of(),
             Optional.ofNullable(mark),
             Optional.empty(),
             CellDates.UNKNOWN,
@@ -223,7 +224,8 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.empty(),
-            Optional.of(2L), List.of(),
+            Optional.of(2L),
+            List.of(),
             Optional.empty(),
             Optional.of("NA"),
             CellDates.UNKNOWN,
@@ -269,7 +271,8 @@ class CsvInputTest {
     var csv =
         new CsvOptions(
             Optional.empty(),
-            Optional.empty(), List.of(),
+            Optional.empty(),
+            List.of(),
             Optional.empty(),
             Optional.empty(),
             CellDates.UNKNOWN,
@@ -316,8 +319,16 @@ class CsvInputTest {
   }
 
   private static CsvOptions options(Long headerLine, String names, String json, String skipped) {
-    return new CsvOptions(Optional.empty(), Optional.ofNullable(headerLine), list(names), Optional.empty(), Optional.empty(),
-        CellDates.UNKNOWN, list(json), list(skipped), false);
+    return new CsvOptions(
+        Optional.empty(),
+        Optional.ofNullable(headerLine),
+        list(names),
+        Optional.empty(),
+        Optional.empty(),
+        CellDates.UNKNOWN,
+        list(json),
+        list(skipped),
+        false);
   }
 
   /** The columns are the file, and the options for header line, names, skipped columns and key. */
@@ -336,8 +347,8 @@ class CsvInputTest {
       a;Rent, May, flat;5;               #   # ID,x,n  # X    # id
       Account 7;;~Text;Text;Sum~a;b;5    # 2 # ID,x,n  # x    # 1
       """)
-  void filesOfPandasRAndBanksGiveTheSameRecord(String text, Long headerLine, String names, String skipped, String key)
-      throws IOException {
+  void filesOfPandasRAndBanksGiveTheSameRecord(
+      String text, Long headerLine, String names, String skipped, String key) throws IOException {
     assertEquals(
         List.of("line " + text.split("~").length + " a {\"ID\":\"a\",\"n\":5}"),
         read(text, options(headerLine, names, "N", skipped), key));
@@ -349,7 +360,11 @@ class CsvInputTest {
     for (String key : Arrays.asList("1", null)) {
       assertEquals(
           List.of("line 2 " + key + " {\"a\":\"x\"}"),
-          Inputs.all(Inputs.csv(",a\n1,x", CsvOptions.DEFAULT, Inputs.options(key, LineSchemas.NONE, warnings::add))));
+          Inputs.all(
+              Inputs.csv(
+                  ",a\n1,x",
+                  CsvOptions.DEFAULT,
+                  Inputs.options(key, LineSchemas.NONE, warnings::add))));
       assertEquals(key == null ? 1 : 0, warnings.size());
     }
   }
@@ -359,9 +374,22 @@ class CsvInputTest {
     CsvOptions named = options(null, "a,b", null, null);
 
     assertEquals(
-        List.of("line 1 null {\"a\":\"x\",\"b\":\"\"}", "line 2 null {\"a\":\"y\",\"b\":\"1\"}", "line 3 null {\"a\":\"z\",\"b\":\"2\"}"),
+        List.of(
+            "line 1 null {\"a\":\"x\",\"b\":\"\"}",
+            "line 2 null {\"a\":\"y\",\"b\":\"1\"}",
+            "line 3 null {\"a\":\"z\",\"b\":\"2\"}"),
         read("x,~y,1~z,2", named, null));
     assertSome("line 1: repeats the header", read("a,b~x,1", named, null));
     assertSome("line 1: has 3 cells, but the header has 2", read("x;1;2~y;3;4", named, null));
+  }
+
+  @Test
+  void rowThatLooksLikeATitleGetsAWarningInAFileWithoutAHeader() throws IOException {
+    List<String> warnings = new ArrayList<>();
+    RowOptions options = Inputs.options(null, LineSchemas.NONE, warnings::add);
+
+    Inputs.all(Inputs.csv("Account 7;\nx;1\ny;2", options(null, "a,b", null, null), options));
+
+    assertSome("this row is taken as a record; if it is a title", warnings);
   }
 }

@@ -154,7 +154,8 @@ class CsvSchemasTest {
     var csv =
         new CsvOptions(
             Optional.empty(),
-            Optional.empty(), List.of(),
+            Optional.empty(),
+            List.of(),
             Optional.empty(),
             Optional.empty(),
             CellDates.of(Optional.ofNullable(order), Optional.ofNullable(zone)),

@@ -5,6 +5,7 @@ import static io.gofka.tools.inspect.Samples.utf8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Header;
 import java.io.ByteArrayOutputStream;
@@ -83,5 +84,30 @@ class ExportTest {
     assertEquals(
         Optional.of("[0.00000001,1e3,-0,1.10]"),
         DataFormat.JSON.print(utf8("[0.00000001, 1e3, -0, 1.10]")));
+  }
+
+  @Test
+  void halfOfASurrogatePairStaysAnEscape() throws IOException {
+    var out = new ByteArrayOutputStream();
+    String json = "[\"🐞\\ud83d\",\"\\udc1e\"]";
+
+    new JsonPrinter(new RecordDecoder(DataFormat.AUTO, DataFormat.JSON))
+        .print(record(null, utf8(json)), out);
+
+    assertTrue(out.toString(StandardCharsets.UTF_8).contains("\"value\":" + json));
+  }
+
+  @Test
+  void oddNumberHidesNoOtherField() {
+    String digits = "9".repeat(5_000);
+    DecodedRecord record =
+        Samples.decoded(null, "{\"a\":" + digits + ",\"b\":NaN,\"c\":[-Infinity,1e999],\"d\":2}");
+
+    assertEquals(
+        List.of(digits, "\"NaN\"", "[\"-Infinity\",1e999]", "2"),
+        Field.list("value.a, value.b, value.c, value.d").stream()
+            .map(field -> field.cell(record).orElseThrow().json())
+            .toList());
+    assertEquals(4, Field.namesIn(record).size());
   }
 }

@@ -4,11 +4,13 @@ import static io.gofka.schema.SchemaType.AVRO;
 import static io.gofka.schema.SchemaType.JSON;
 import static io.gofka.tools.inspect.Samples.record;
 import static io.gofka.tools.inspect.Samples.utf8;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.consume.SchemaNotes;
 import io.gofka.client.Codec;
 import io.gofka.common.Clock;
 import io.gofka.common.ManualClock;
@@ -25,6 +27,9 @@ import io.gofka.support.Hang;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +107,10 @@ class RecordSchemasTest {
 
     DecodedRecord both = read(number, number);
 
-    assertEquals(Optional.empty(), both.keySchema());
+    assertEquals(
+        "It is the int64 17067883 or \"ok\": it has eight bytes, and the schema is not in the subject orders-key.",
+        both.keySchema().orElseThrow().about().getString("problem"));
+    assertEquals(Optional.empty(), read(WireFormat.write(id, new byte[3]), null).keySchema());
     assertArrayEquals(number, both.key());
     assertArrayEquals(utf8("ok"), both.value());
   }
@@ -195,10 +203,90 @@ class RecordSchemasTest {
   void indexThatCanMeanTwoMessagesIsCalledAmbiguous() {
     stored.add("orders-value", SchemaType.PROTOBUF, OrderFile.WITH_MAP);
     List<SchemaText> heard = new ArrayList<>();
-    schemas.onAmbiguous(heard::add);
+    schemas.onProblem((record, part, text) -> heard.add(text));
 
     assertEquals("orders-value, version 1", label(new byte[] {0, 0, 0, 0, 1, 4, 0, 0}));
     assertEquals("schema 1, ambiguous", label(new byte[] {0, 0, 0, 0, 1, 4, 0, 2}));
     assertEquals(1, heard.size());
+  }
+
+  private static final String EMPTY_RECORDS =
+      """
+      {"type":"record","name":"R","fields":[
+      {"name":"a","type":{"type":"array","items":{"type":"record","name":"P","fields":[]}}},
+      {"name":"b","type":{"type":"array","items":{"type":"P"}}}]}""";
+
+  @Test
+  void eightBytesAreReadOnceTheTopicHasShownThatItUsesTheSchema() {
+    int id = stored.add("R", AVRO, EMPTY_RECORDS);
+    byte[] eight = WireFormat.write(id, new byte[] {2, 0, 0});
+
+    assertEquals("schema 1, ambiguous", label(eight));
+    assertEquals("R, version 1", label(WireFormat.write(id, new byte[] {2, 0, 2, 0})));
+    assertArrayEquals(utf8("{\"a\":[{}],\"b\":[]}"), read(null, eight).value());
+  }
+
+  @Test
+  void eightBytesWithASchemaOfTheirSubjectHaveAReasonToo() {
+    int order = stored.add("orders-value", AVRO, ORDER);
+    int broken = stored.add("orders-value", AVRO, "\"strng\"");
+
+    assertEquals("schema 1, doesn't fit", label(WireFormat.write(order, new byte[3])));
+    assertEquals("schema 2, can't be parsed", label(WireFormat.write(broken, new byte[3])));
+  }
+
+  @Test
+  void consumeTellsEachKindOfReasonOnceAlsoAfterGoodRecords() {
+    int id = stored.add("orders-value", AVRO, ORDER);
+    List<String> told = new ArrayList<>();
+    var notes = new SchemaNotes(decoder, false, told::add);
+    for (byte[] payload : List.of(new byte[1], new byte[2], new byte[4], new byte[0])) {
+      var record = record(null, WireFormat.write(id, payload));
+      notes.prepare(record);
+      decoder.decode(record);
+    }
+
+    assertEquals(2, told.size(), told.toString());
+    assertTrue(
+        told.get(0).contains("orders-3@4711: schema 1, doesn't fit. The value ends 1"),
+        told.get(0));
+    assertTrue(told.get(1).contains("beyond the end"), told.get(1));
+  }
+
+  /** An exact export has the bytes of these records, because no schema would encode their JSON. */
+  private void assertShown(String json, int id, byte[] payload) throws IOException {
+    byte[] data = WireFormat.write(id, payload);
+    var exported = new ByteArrayOutputStream();
+
+    assertArrayEquals(utf8(json), read(null, data).value());
+    CsvPrinter.exact(decoder).print(record(null, data), exported);
+    assertTrue(exported.toString(UTF_8).endsWith("value=base64\r\n"));
+    exported.reset();
+    new JsonPrinter(decoder).print(record(null, data), exported);
+    assertTrue(
+        DataFormat.JSON.print(exported.toByteArray()).isPresent(), "produce --json reads the line");
+  }
+
+  @Test
+  void longNumbersAndDeepRecordsAreShown() throws IOException {
+    int anything = stored.add("json", JSON, "{}");
+    for (String json : List.of("9".repeat(5_000), "[".repeat(400) + "]".repeat(400))) {
+      assertShown(json, anything, utf8(json));
+    }
+
+    String list =
+        "{\"type\":\"record\",\"name\":\"N\",\"fields\":[{\"name\":\"n\",\"type\":[\"null\",\"N\"]}]}";
+    assertShown(
+        "{\"n\":".repeat(401) + "null" + "}".repeat(401),
+        stored.add("list", AVRO, list),
+        utf8("\2".repeat(400) + "\0"));
+
+    String decimal =
+        "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":9000,\"scale\":2}";
+    String digits = "7".repeat(5_000);
+    assertShown(
+        digits + ".25",
+        stored.add("decimal", AVRO, decimal),
+        new BigInteger(digits + "25").toByteArray());
   }
 }

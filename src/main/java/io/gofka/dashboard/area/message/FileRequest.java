@@ -46,8 +46,11 @@ record FileRequest(Arguments asked) {
               "Between cells; detected in the first piece if missing."),
           Field.optional(
               "headerLine", Field.Type.WHOLE, "Line of the header; detected if missing."),
-          Field.optional("columnNames", Field.Type.LIST, "For a file without a header; with headerLine, in place of that line."),
- Field.optional("decimalMark", Field.Type.TEXT, "A point or a comma."),
+          Field.optional(
+              "columnNames",
+              Field.Type.LIST,
+              "For a file without a header; with headerLine, in place of that line."),
+          Field.optional("decimalMark", Field.Type.TEXT, "A point or a comma."),
           Field.optional(
               "dateOrder", Field.Type.TEXT, "dmy or mdy, for a date such as 01/02/2026."),
           Field.optional("timeZone", Field.Type.TEXT, "Of timestamps that name no zone."),
@@ -130,7 +133,8 @@ record FileRequest(Arguments asked) {
     try {
       return new CsvOptions(
           asked.optionalText("delimiter"),
-          asked.optionalWhole("headerLine").stream().boxed().findAny(), names("columnNames"),
+          asked.optionalWhole("headerLine").stream().boxed().findAny(),
+          names("columnNames"),
           asked.optionalText("decimalMark"),
           asked.optionalText("nullText"),
           CellDates.of(asked.optionalText("dateOrder"), asked.optionalText("timeZone")),

@@ -63,10 +63,7 @@ final class RecordData {
     if (schema.isPresent()) {
       JsonObject data = shown.getJsonObject(name);
       data.put("schema", schema.get().about().put("label", schema.get().label()));
-      schema
-          .get()
-          .json()
-          .ifPresent(json -> data.put("json", data(json.getBytes(StandardCharsets.UTF_8))));
+      schema.get().json().ifPresent(json -> data.put("json", data(RecordText.ofJson(json))));
     } else if (!Arrays.equals(stored, decoded) && stored.length <= MAX_SHOWN_BYTES) {
       shown.getJsonObject(name).put("decoded", new String(decoded, StandardCharsets.UTF_8));
     }

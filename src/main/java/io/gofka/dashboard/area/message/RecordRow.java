@@ -6,6 +6,7 @@ import io.gofka.coordinator.share.state.ShareRecordText;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.RecordFilter;
+import io.gofka.tools.inspect.SchemaText;
 import io.gofka.tools.letters.LetterOrigin;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +40,13 @@ record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
             .put("partition", record.partition())
             .put("offset", record.offset())
             .put("size", size(record));
-    put(shown, "key", decoded.key(), selection.filter(), KEY_BYTES);
-    put(shown, "value", decoded.value(), selection.filter(), VALUE_BYTES);
+    put(shown, "key", readable(decoded.key(), decoded.keySchema()), selection.filter(), KEY_BYTES);
+    put(
+        shown,
+        "value",
+        readable(decoded.value(), decoded.valueSchema()),
+        selection.filter(),
+        VALUE_BYTES);
     decoded.keySchema().ifPresent(schema -> shown.put("keySchema", schema.label()));
     decoded.valueSchema().ifPresent(schema -> shown.put("valueSchema", schema.label()));
     if (!selection.columns().isEmpty()) {
@@ -50,6 +56,12 @@ record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
     meaning(record).ifPresent(text -> shown.put("key", text.about()).put("value", text.said()));
     return new RecordRow(
         record.timestamp().toEpochMilli(), record.partition(), record.offset(), shown);
+  }
+
+  private static byte[] readable(byte[] data, Optional<SchemaText> schema) {
+    return schema.flatMap(SchemaText::json).isPresent()
+        ? RecordText.ofJson(new String(data, StandardCharsets.UTF_8))
+        : data;
   }
 
   private static JsonObject cells(DecodedRecord record, Selection selection) {

@@ -60,4 +60,9 @@ final class RecordText {
     return HEX.formatHex(bytes, 0, Math.min(length, bytes.length))
         + (bytes.length > length ? "…" : "");
   }
+
+  /** JSON may have the control character DEL as it is, which would make all of it hex. */
+  static byte[] ofJson(String json) {
+    return json.replace("\177", "\\u007f").getBytes(StandardCharsets.UTF_8);
+  }
 }

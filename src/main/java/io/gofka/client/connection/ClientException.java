@@ -49,6 +49,8 @@ public final class ClientException extends RuntimeException {
     ANSWER_TOO_LARGE,
     /** A node, or the source of a secret, has not answered in time. */
     SILENCE,
+    /** A node has closed or reset the connection instead of telling its API versions. */
+    GREETING_DROPPED,
     LOGIN
   }
 
@@ -87,6 +89,10 @@ public final class ClientException extends RuntimeException {
   /** Whether the login has failed, also for a temporary cause such as a KDC that is down. */
   public boolean isOfLogin() {
     return kind == Kind.LOGIN_REFUSED || detail == Detail.LOGIN;
+  }
+
+  boolean isGreetingDropped() {
+    return detail == Detail.GREETING_DROPPED;
   }
 
   boolean isSilence() {

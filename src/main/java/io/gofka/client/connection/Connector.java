@@ -10,6 +10,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.internals.CloseHooks;
+import io.gofka.protocol.ApiKey;
 import io.vertx.core.Future;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
@@ -31,6 +32,9 @@ import org.slf4j.Logger;
 final class Connector {
   private static final Logger LOG = Loggers.of(Connector.class);
 
+  /** The first version of ApiVersions with the client's name and the cluster's features. */
+  private static final short USUAL_GREETING_VERSION = 3;
+
   private final Outage outage = new Outage();
   private final ClientLoop loop;
   private final ClientSettings settings;
@@ -44,6 +48,7 @@ final class Connector {
   private final Rotation rotation;
   private final FaultWatch faults;
   private Future<Void> tlsFiles = Future.failedFuture("not read yet");
+  private short greetingVersion = ApiKey.API_VERSIONS.highestVersion();
 
   Connector(ClientLoop loop, ClientSettings settings, NodeAddresses addresses) {
     this.loop = loop;
@@ -127,6 +132,34 @@ final class Connector {
   }
 
   private Future<KafkaConnection> begin(HostPort address) {
+    return greet(address, greetingVersion);
+  }
+
+  /**
+   * Kafka answers a version of ApiVersions that it doesn't know, but some servers drop the
+   * connection. They are asked again at once: in version 3, and then in version 0.
+   */
+  private Future<KafkaConnection> greet(HostPort address, short version) {
+    short lower = version > USUAL_GREETING_VERSION ? USUAL_GREETING_VERSION : 0;
+    return begin(address, version)
+        .recover(
+            cause ->
+                version > 0
+                        && cause instanceof ClientException failure
+                        && failure.isGreetingDropped()
+                    ? greet(address, lower).onSuccess(opened -> onGreetedIn(lower, opened))
+                    : Future.failedFuture(cause));
+  }
+
+  /**
+   * Later connections begin with the version that the node offers, not with the version that was
+   * answered: a broker that has dropped a connection by chance must not lose its newer versions.
+   */
+  private void onGreetedIn(short version, KafkaConnection opened) {
+    greetingVersion = (short) Math.min(greetingVersion, opened.limitApiVersions(version));
+  }
+
+  private Future<KafkaConnection> begin(HostPort address, short version) {
     Optional<String> refusal = settings.security().hostRefusal().apply(address.host());
     if (refusal.isPresent()) {
       return Future.failedFuture(new ClientException(Kind.LOGIN_REFUSED, refusal.get()));
@@ -136,7 +169,7 @@ final class Connector {
     if (relay.isPresent()) {
       Transport transport = new RelayTransport(loop.context(), relay.get(), address);
       return KafkaConnection.begin(
-          loop.vertx(), transport, address, settings, Optional.empty(), greetingMs);
+          loop.vertx(), transport, address, settings, Optional.empty(), version, greetingMs);
     }
     return names
         .lookUp(address.host())
@@ -150,6 +183,7 @@ final class Connector {
                     address,
                     settings,
                     authenticator.map(Session::new),
+                    version,
                     greetingMs));
   }
 

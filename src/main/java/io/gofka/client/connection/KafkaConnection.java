@@ -18,6 +18,7 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -53,6 +54,8 @@ public final class KafkaConnection {
   private final Promise<Void> served = Promise.promise();
   private volatile boolean closed;
   private boolean isAnswerTooLarge; // A gauge reads it.
+  private boolean isGreetingDropped;
+  private short highestApiVersions = Short.MAX_VALUE;
 
   private KafkaConnection(
       Vertx vertx,
@@ -73,6 +76,7 @@ public final class KafkaConnection {
    *
    * <p>A failure means that no other request was sent.
    *
+   * @param greetingVersion of the first ApiVersions request
    * @param greetingMs how long the node may take to tell its versions
    */
   static Future<KafkaConnection> begin(
@@ -81,11 +85,12 @@ public final class KafkaConnection {
       HostPort address,
       ClientSettings settings,
       Optional<Session> session,
+      short greetingVersion,
       int greetingMs) {
     KafkaConnection connection = new KafkaConnection(vertx, socket, address, settings, session);
     connection.listen();
     return connection
-        .negotiate(ApiKey.API_VERSIONS.highestVersion(), greetingMs)
+        .negotiate(greetingVersion, greetingMs)
         .compose(negotiated -> session.map(connection::logIn).orElseGet(Future::succeededFuture))
         .map(connection)
         .recover(
@@ -105,6 +110,7 @@ public final class KafkaConnection {
   private void onBroken(Throwable cause) {
     isAnswerTooLarge = cause instanceof TooLongFrameException;
     Optional<String> refusal = apis == NodeApis.NONE ? TlsFailure.refusal(cause) : Optional.empty();
+    isGreetingDropped = apis == NodeApis.NONE && cause instanceof IOException && refusal.isEmpty();
     close(
         refusal.isPresent() ? Kind.TLS_REFUSED : Kind.DISCONNECTED,
         refusal.orElseGet(() -> ConnectionFailure.reason(cause)));
@@ -155,6 +161,7 @@ public final class KafkaConnection {
   private void onClosedByNode() {
     String reason = "the node has closed the connection";
     if (apis == NodeApis.NONE) {
+      isGreetingDropped = true;
       reason +=
           " without an answer; perhaps it expects "
               + (socket.isTls() ? "a client certificate" : "TLS");
@@ -202,6 +209,17 @@ public final class KafkaConnection {
               apis = offered;
               return Future.succeededFuture();
             });
+  }
+
+  /**
+   * The node has dropped an earlier connection at a higher version of ApiVersions. A proxy may do
+   * so at a version that the broker behind it offers, so later requests keep to this version.
+   *
+   * @return the highest version of ApiVersions that the node offers
+   */
+  short limitApiVersions(short answeredVersion) {
+    highestApiVersions = (short) Math.min(highestApiVersions, answeredVersion);
+    return apis.versionOr(ApiKey.API_VERSIONS, highestApiVersions);
   }
 
   /** An ApiVersions request with the name and version of this client. */
@@ -259,6 +277,9 @@ public final class KafkaConnection {
   private <R extends ApiMessage> Future<R> send(Call<R> call, int timeoutMs) {
     try {
       short version = (short) Math.min(apis.version(call.key()), call.highestVersion());
+      if (call.key() == ApiKey.API_VERSIONS) {
+        version = (short) Math.min(version, highestApiVersions);
+      }
       return send(call.key(), version, call.request().apply(version), timeoutMs)
           .map(call.response()::cast);
     } catch (ClientException unsupported) {
@@ -466,7 +487,8 @@ public final class KafkaConnection {
   }
 
   private ClientException failure(Kind kind, String reason) {
-    Detail detail = kind == Kind.TIMED_OUT ? Detail.SILENCE : Detail.NONE;
+    Detail other = isGreetingDropped ? Detail.GREETING_DROPPED : Detail.NONE;
+    Detail detail = kind == Kind.TIMED_OUT ? Detail.SILENCE : other;
     return new ClientException(
         kind, address + ": " + reason, isAnswerTooLarge ? Detail.ANSWER_TOO_LARGE : detail);
   }

@@ -11,6 +11,7 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Payload;
+import io.gofka.common.internals.Channels;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
@@ -24,6 +25,7 @@ import io.gofka.support.Hang;
 import io.gofka.support.HeldTimers;
 import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOption;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,10 +38,15 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaConnectionTest {
   private static final int LONG_MS = Hang.NEVER_MS;
@@ -135,6 +142,55 @@ class KafkaConnectionTest {
             });
     open(node, settings(LONG_MS, 5, 5));
     assertEquals(List.of(5, 2), node.asked.stream().map(asked -> (int) asked.version()).toList());
+  }
+
+  /** Drops the connection at an ApiVersions request that the test names. */
+  private ScriptedNode dropping(Predicate<Asked> drops, boolean resets, int offered)
+      throws Exception {
+    return new ScriptedNode(
+        vertx,
+        asked -> {
+          if (!drops.test(asked)) {
+            asked.offer(0, offered, ApiKey.API_VERSIONS);
+            return;
+          }
+          if (resets) {
+            Channels.of(asked.from()).config().setOption(ChannelOption.SO_LINGER, 0);
+          }
+          asked.from().close();
+        });
+  }
+
+  /** The versions that the node gets from two connections, each of which asks once more. */
+  private String versionsOfTwoConnections(ScriptedNode node) throws Exception {
+    KafkaConnection first = open(node, settings(LONG_MS, 5, 5));
+    onContext(() -> first.send(Call.of(KafkaConnection.versionsRequest())));
+    KafkaConnection second = onContext(() -> connectors.get(0).open(node.address()));
+    onContext(() -> second.send(Call.of(KafkaConnection.versionsRequest())));
+    return node.asked.stream().map(asked -> "" + asked.version()).collect(Collectors.joining(" "));
+  }
+
+  /** A proxy may drop versions that the broker behind it offers. */
+  @ParameterizedTest
+  @CsvSource({
+    "true, 3, 3, 5 3 3 3 3",
+    "false, 3, 3, 5 3 3 3 3",
+    "true, 4, 4, 5 3 3 4 4",
+    "true, 2, 2, 5 3 0 0 2 2",
+    "true, 3, 5, 5 3 3 5 3 3",
+    "false, 0, 5, 5 3 0 0 5 3 0 0"
+  })
+  void nodeThatDropsUnknownVersionsIsAskedInLowerVersions(
+      boolean resets, int known, int offered, String versions) throws Exception {
+    ScriptedNode node = dropping(asked -> asked.version() > known, resets, offered);
+    assertEquals(versions, versionsOfTwoConnections(node));
+  }
+
+  @Test
+  void connectionThatIsDroppedByChanceLowersNoLaterGreeting() throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    ScriptedNode node = dropping(asked -> isFirst.getAndSet(false), true, 5);
+    assertEquals("5 3 3 5 5", versionsOfTwoConnections(node));
   }
 
   @Test

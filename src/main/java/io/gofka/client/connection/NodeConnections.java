@@ -38,6 +38,11 @@ public final class NodeConnections {
     this.cluster = cluster;
   }
 
+  /** The event loop to which these connections are confined. */
+  public ClientLoop loop() {
+    return cluster.loop();
+  }
+
   /**
    * Sends a request once. A connection that has failed is opened again after a pause, so this may
    * be called again at once.

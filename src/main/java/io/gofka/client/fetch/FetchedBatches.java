@@ -4,6 +4,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.AbortedTransaction;
+import io.gofka.protocol.record.OldMessages;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -141,7 +142,7 @@ final class FetchedBatches implements AutoCloseable {
     while (at < end) {
       batch = new RecordBatch(bytes, at);
       if (batch.magic() != RecordBatch.MAGIC) {
-        damaged(oldFormat(batch.magic()));
+        damaged(OldMessages.whyUnreadable(batch));
         return;
       }
       if (!batch.crcMatches()) {
@@ -153,19 +154,11 @@ final class FetchedBatches implements AutoCloseable {
       }
       pass();
     }
-    if (isOlderMessage(end)) {
-      damaged(oldFormat(bytes.getByte(end + RecordBatch.MAGIC_AT)));
+    // Such bytes would never look complete, however much is fetched.
+    int magicAt = end + RecordBatch.MAGIC_AT;
+    if (magicAt < bytes.writerIndex() && bytes.getByte(magicAt) < 0) {
+      damaged(OldMessages.whyUnreadable(new RecordBatch(bytes, end)));
     }
-  }
-
-  /** Such a message can be shorter than the header of a batch, and then never looks complete. */
-  private boolean isOlderMessage(int index) {
-    int magicAt = index + RecordBatch.MAGIC_AT;
-    return magicAt < bytes.writerIndex() && bytes.getByte(magicAt) < RecordBatch.MAGIC;
-  }
-
-  static String oldFormat(int magic) {
-    return "its format, magic " + magic + ", is older than Kafka 0.11";
   }
 
   /** Compaction keeps some batches without their records. */

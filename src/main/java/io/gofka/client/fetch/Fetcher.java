@@ -232,8 +232,8 @@ public final class Fetcher {
         session
             .map(open -> open.next(ask.wanted()))
             .orElseGet(() -> FetchSession.none(ask.wanted()));
-    (ask.isSecond() ? secondConnections : connections)
-        .send(
+    OldFormats.fetch(
+            ask.isSecond() ? secondConnections : connections,
             ask.nodeId(),
             new Call<>(
                     ApiKey.FETCH,

@@ -3,6 +3,7 @@ package io.gofka.client.fetch;
 import io.gofka.client.GofkaException;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
+import io.gofka.protocol.record.OldMessages;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -19,7 +20,7 @@ import java.util.List;
 public record RawBatches(List<RecordBatch> all, List<RecordBatch> committed) {
   /**
    * @param offset that was asked for
-   * @throws GofkaException.BadData when a batch is damaged, or older than Kafka 0.11
+   * @throws GofkaException.BadData when a batch is damaged
    */
   static RawBatches of(TopicPartition partition, long offset, PartitionData answer) {
     ByteBuf bytes =
@@ -34,7 +35,7 @@ public record RawBatches(List<RecordBatch> all, List<RecordBatch> committed) {
     while (at + RecordBatch.MAGIC_AT < bytes.writerIndex()) {
       RecordBatch batch = new RecordBatch(bytes, at);
       if (batch.magic() != RecordBatch.MAGIC) {
-        throw FetchedBatches.damage(partition, position, FetchedBatches.oldFormat(batch.magic()));
+        throw FetchedBatches.damage(partition, position, OldMessages.whyUnreadable(batch));
       }
       if (!FetchedBatches.isComplete(bytes, at)) {
         break;

@@ -139,8 +139,8 @@ public final class RawFetcher {
                 messages.request(FetchSession.none(List.of(wanted)), maxWaitMs, MAX_BYTES, version),
             FetchResponse.class,
             maxWaitMs);
-    return connections
-        .send(
+    return OldFormats.fetch(
+            connections,
             layout.leaderId(),
             call.namingTopics(FetchMessages.FIRST_VERSION_WITH_TOPIC_IDS, List.of(topic.id()))
                 .upTo(highestVersion))

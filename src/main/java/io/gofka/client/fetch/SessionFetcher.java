@@ -70,8 +70,7 @@ public final class SessionFetcher {
             .namingTopics(
                 FetchMessages.FIRST_VERSION_WITH_TOPIC_IDS,
                 wanted.stream().map(Wanted::topicId).toList());
-    return connections
-        .send(nodeId, call.upTo(highestVersion))
+    return OldFormats.fetch(connections, nodeId, call.upTo(highestVersion))
         .andThen(
             result -> {
               if (result.failed()) {

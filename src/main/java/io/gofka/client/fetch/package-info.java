@@ -5,7 +5,8 @@
  * which partitions have room, which node has them, and whether it may wait for new records. What
  * comes back stays as it is until it is taken: {@code PartitionBuffer} holds the answers, {@code
  * FetchedBatches} leaves out what readers must not see, and {@code BatchRecords} decodes one record
- * at a time.
+ * at a time. Before that, {@link io.gofka.client.fetch.OldFormats} turns messages from before Kafka
+ * 0.11 into batches.
  *
  * <p>{@link io.gofka.client.fetch.Reader} reads ranges without a group: {@code RecordMixer} takes
  * from all partitions in turn, and {@code SubscriberQueue} hands the records to the subscriber's

@@ -5,6 +5,7 @@ import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.FetchSettings;
+import io.gofka.client.fetch.OldFormats;
 import io.gofka.client.group.GroupSettings;
 import io.gofka.client.group.Membership;
 import io.gofka.client.group.SubscribedTopics;
@@ -196,6 +197,7 @@ public final class QueueClient {
   private Future<ShareAnswer> fetch(NodeConnections connection, ShareRequest request) {
     return connection
         .send(request.nodeId(), messages.fetch(request))
+        .compose(response -> OldFormats.converted(connection.loop(), response))
         .map(response -> ShareMessages.answer(response, names));
   }
 

@@ -68,7 +68,7 @@ public record MirroredTopicImage(
     DIVERGED(1),
     /** The topic was deleted at the source, or created again. */
     DELETED(2),
-    /** The source has batches with a magic below 2. */
+    /** The source has a magic below 2, which releases up to 0.4.0 can't copy. */
     OLD_FORMAT(3);
 
     private final byte code;

@@ -295,7 +295,8 @@ public final class MirroredPartition {
     inFlight = null;
     SourceBatches batches = SourceBatches.of(records, fetch.offset(), highWatermark);
     if (batches.whole().isEmpty() && batches.rest() != Rest.NONE) {
-      onUnreadable(batches.rest(), fetch.offset(), nowMs);
+      String place = "At offset " + fetch.offset() + " of partition " + index;
+      retry(place + ", the source has sent a corrupt batch.", nowMs);
       return;
     }
     if (fetch.offset() > Math.max(logEndOffset, start)) {
@@ -326,15 +327,6 @@ public final class MirroredPartition {
       compare(lastBatch.get(), batches.whole(), nowMs);
     } else if (highWatermark < logEndOffset) {
       overlap = Overlap.SOURCE_BEHIND;
-    }
-  }
-
-  private void onUnreadable(Rest rest, long offset, long nowMs) {
-    String place = "At offset " + offset + " of partition " + index;
-    if (rest == Rest.OLD_FORMAT) {
-      stop(StopReason.OLD_FORMAT, place + ", the source has the format before Kafka 0.11.");
-    } else {
-      retry(place + ", the source has sent a corrupt batch.", nowMs);
     }
   }
 

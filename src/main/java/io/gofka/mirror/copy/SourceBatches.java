@@ -16,7 +16,6 @@ record SourceBatches(List<RecordBatch> whole, Rest rest) {
   enum Rest {
     /** Nothing, or a batch that the size limit has cut short. */
     NONE,
-    OLD_FORMAT,
     CORRUPT
   }
 
@@ -31,9 +30,6 @@ record SourceBatches(List<RecordBatch> whole, Rest rest) {
     int at = records.readerIndex();
     while (records.writerIndex() - at > RecordBatch.MAGIC_AT) {
       RecordBatch batch = new RecordBatch(records, at);
-      if (batch.magic() == 0 || batch.magic() == 1) {
-        return new SourceBatches(whole, Rest.OLD_FORMAT);
-      }
       if (batch.magic() != RecordBatch.MAGIC || batch.sizeInBytes() < RecordBatch.HEADER_BYTES) {
         return new SourceBatches(whole, Rest.CORRUPT);
       }

@@ -13,7 +13,8 @@ public enum TopicState {
           + " `gofka mirror verify`. If that finds a difference, delete the topic here."),
   DIVERGED("stopped: diverged", "The source has lost records that are here. " + Remedies.KEEP),
   DELETED("stopped: deleted", Remedies.KEEP),
-  OLD_FORMAT("stopped: old format", "Delete these records at the source, then the topic here."),
+  OLD_FORMAT(
+      "stopped: old format", "Upgrade all nodes, then delete the topic here to copy it again."),
   NAME_TAKEN("name taken", ""),
   PROMOTING("promoting", ""),
   PROMOTED("promoted", "");

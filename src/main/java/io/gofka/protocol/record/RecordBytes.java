@@ -86,6 +86,17 @@ final class RecordBytes implements AutoCloseable {
     }
   }
 
+  /** The inner messages in the value of a compressed message of magic 0 or 1. */
+  static RecordBytes ofOldMessage(Codec codec, ByteBuffer value) throws IOException {
+    long maxBytes = Math.max(MAX_INFLATED_BYTES, (long) value.remaining() * MAX_RATIO);
+    try {
+      InflatedPieces pieces = codec.inflatingOldMessage(value);
+      return new RecordBytes(ByteBuffer.allocate(0), Optional.of(pieces), maxBytes);
+    } catch (RuntimeException broken) { // The libraries throw both kinds.
+      throw new IOException(broken.getMessage(), broken);
+    }
+  }
+
   /** Number of bytes read or skipped. */
   long position() {
     return before + at;

@@ -9,6 +9,7 @@
  * io.gofka.protocol.record.RecordBatchBuilder} also serve the parts of this node that read and
  * write records themselves.
  *
- * <p>{@code compression} has the codecs.
+ * <p>{@code compression} has the codecs. {@link io.gofka.protocol.record.OldMessages} converts what
+ * a client fetches in the formats before Kafka 0.11; a node stores and accepts only batches.
  */
 package io.gofka.protocol.record;

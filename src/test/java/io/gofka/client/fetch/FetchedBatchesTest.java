@@ -10,7 +10,6 @@ import io.gofka.protocol.message.FetchResponse.AbortedTransaction;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -103,17 +102,6 @@ class FetchedBatchesTest {
     assertEquals(1, fetched.take().offset());
     String message = assertThrows(GofkaException.BadData.class, fetched::take).getMessage();
     assertEquals("t-3 can't be read at offset 2: the checksum of the batch is wrong", message);
-  }
-
-  /** Such a message is shorter than the header of a batch. */
-  @Test
-  void messageOfAnOldFormatIsNotTakenForAnIncompleteBatch() {
-    ByteBuf message = Unpooled.buffer();
-    message.writeLong(7).writeInt(22); // The offset, and what follows.
-    message.writeInt(0).writeByte(1).writeByte(0).writeLong(0).writeInt(-1).writeInt(-1);
-    FetchedBatches fetched = new FetchedBatches(PARTITION, 7, message, List.of());
-    String failure = assertThrows(GofkaException.BadData.class, fetched::take).getMessage();
-    assertTrue(failure.contains("magic 1, is older than Kafka 0.11"), failure);
   }
 
   @Test

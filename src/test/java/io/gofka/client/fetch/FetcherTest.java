@@ -38,8 +38,10 @@ import io.gofka.protocol.message.OffsetForLeaderEpochRequest;
 import io.gofka.protocol.message.OffsetForLeaderEpochResponse;
 import io.gofka.protocol.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.gofka.protocol.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
+import io.netty.buffer.ByteBuf;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,6 +53,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +89,17 @@ class FetcherTest {
 
   private <T> T on(Supplier<Future<T>> action) throws Exception {
     return TestLoop.await(loop.call(action));
+  }
+
+  @Test
+  void rawBatchesOfOldMessagesHaveTheirOffsets() throws Exception {
+    ByteBuf old = new OldLog(1, CompressionType.GZIP).add(3, 4, 5).add(7).bytes();
+    once.put(FIRST, new PartitionData().records(Payload.of(old)).highWatermark(RECORDS));
+    RawFetcher fetcher =
+        on(() -> Future.succeededFuture(new RawFetcher(cluster, cluster.connections())));
+    List<RecordBatch> batches = on(() -> fetcher.fetch(FIRST, 4, false)).committed();
+    assertEquals(List.of(3L, 7L), batches.stream().map(RecordBatch::baseOffset).toList());
+    on(fetcher::close);
   }
 
   private ApiMessage answer(int nodeId, Asked asked) {

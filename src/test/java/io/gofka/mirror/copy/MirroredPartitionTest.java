@@ -25,6 +25,7 @@ import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.OldMessages;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
@@ -264,14 +265,16 @@ class MirroredPartitionTest {
   }
 
   @Test
-  void oldFormatStopsTheTopicAfterTheBatchesBeforeIt() {
+  void damagedOldMessageIsReportedAfterTheBatchesBeforeIt() {
     ByteBuf old =
         Unpooled.buffer().writeLong(5).writeInt(22).writeInt(0).writeByte(1).writeZero(17);
     beginEmpty();
-    fetched(0, 0, 6, batch(0, 4), old);
+    fetched(0, 0, 6, batch(0, 4), OldMessages.convertFirst(old));
     assertEquals(new Append(0, batch(0, 4)), done());
-    fetched(5, 0, 6, old);
-    assertEquals(StopReason.OLD_FORMAT, assertInstanceOf(Stop.class, next()).reason());
+    fetched(5, 0, 6, OldMessages.convertFirst(old));
+    assertEquals(
+        "At offset 5 of partition 3, the source has sent a corrupt batch.",
+        partition.lag().problem());
   }
 
   @Test

@@ -13,7 +13,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.OlderKafka;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -154,34 +153,6 @@ class SourceFaultsIT {
     assertFalse(status.contains("name taken"), status);
     assertEquals(3, both.awaitSame("taken").size());
     assertEquals(List.of(), here("ours"));
-  }
-
-  @Test
-  void theOldFormatStopsATopicUntilItsRecordsAreDeleted() throws Exception {
-    try (var older = new OlderKafka("2.8.2")) {
-      start(older.broker(SOURCE.with("offsets.topic.replication.factor", "1")), Map.of());
-      source.createTopic("ancient", 1, Map.of("message.format.version", "0.10.2"));
-      try (var producer = source.producer(Map.of("enable.idempotence", "false"))) {
-        producer.send(new ProducerRecord<>("ancient", "magic 1")).get();
-      }
-      both.create("old");
-      both.awaitStatus("old", row("ancient", "stopped: old format"), "At offset 0 of partition 0");
-
-      source.set("ancient", "message.format.version", null);
-      Await.until(
-          "an idempotent producer is accepted",
-          () -> {
-            try (var producer = source.producer(Map.of())) {
-              return producer.send(new ProducerRecord<>("ancient", "magic 2")).get().hasOffset();
-            }
-          });
-      source.deleteBefore("ancient", 1);
-      delete(both.target, "ancient");
-
-      both.awaitStatus("old", row("ancient", "copying"));
-      assertEquals(1, both.awaitSame("ancient").size());
-      kafka.kill();
-    }
   }
 
   @Test

@@ -88,12 +88,21 @@ public enum Codec {
       case NONE -> throw new IllegalArgumentException("there is nothing to inflate");
       case GZIP -> new GzipPieces(compressed);
       case SNAPPY -> new SnappyPieces(compressed);
-      case LZ4 -> new Lz4Pieces(compressed);
+      case LZ4 -> new Lz4Pieces(compressed, true);
       case ZSTD ->
           OlderZstdPieces.areNeeded()
               ? new OlderZstdPieces(compressed)
               : new ZstdPieces(compressed);
     };
+  }
+
+  /**
+   * The same for the formats before Kafka 0.11. Writers of magic 0 compute a wrong checksum for the
+   * header of an lz4 frame (KIP-57), so it is ignored; the message's CRC covers that header.
+   */
+  public InflatedPieces inflatingOldMessage(ByteBuffer compressed) throws IOException {
+    requireFileDescriptors();
+    return this == LZ4 ? new Lz4Pieces(compressed, false) : inflating(compressed);
   }
 
   /** Compresses what is written; the output is complete when the stream is closed. */

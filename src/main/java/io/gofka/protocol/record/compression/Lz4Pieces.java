@@ -54,7 +54,7 @@ final class Lz4Pieces implements InflatedPieces {
   private boolean finished;
 
   /** Reads from position to limit; takes over the buffer's position and order. */
-  Lz4Pieces(ByteBuffer compressed) throws IOException {
+  Lz4Pieces(ByteBuffer compressed, boolean checksHeader) throws IOException {
     in = compressed.order(ByteOrder.LITTLE_ENDIAN);
     if (readInt() != MAGIC) {
       throw new IOException("invalid beginning of an lz4 frame");
@@ -75,7 +75,7 @@ final class Lz4Pieces implements InflatedPieces {
       in.getLong();
     }
     int expected = HASH.hash(in, descriptorAt, in.position() - descriptorAt, 0) >>> 8 & 0xff;
-    if (readByte() != expected) {
+    if (readByte() != expected && checksHeader) {
       throw new IOException("the lz4 frame's header has a wrong checksum");
     }
     maxBlockBytes = 1 << (8 + 2 * blockSizeId);

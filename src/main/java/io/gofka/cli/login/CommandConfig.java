@@ -8,6 +8,7 @@ import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.SslProperties;
 import io.gofka.client.security.WrongSetting;
+import io.gofka.mirror.login.MskLogin;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -158,7 +159,12 @@ public final class CommandConfig {
   }
 
   Optional<String> mechanism() {
-    return value(MECHANISM).map(name -> mechanism(file + ": " + MECHANISM, name));
+    return value(MECHANISM)
+        .map(
+            name ->
+                name.equalsIgnoreCase(Login.MSK_IAM)
+                    ? Login.MSK_IAM
+                    : mechanism(file + ": " + MECHANISM, name));
   }
 
   /**
@@ -191,6 +197,13 @@ public final class CommandConfig {
     }
     Optional<String> own = mechanism();
     try {
+      Optional<MskLogin> iam = MskLogin.find(values);
+      if (iam.isPresent()) {
+        if (only.isPresent() && !only.equals(own)) {
+          throw mistake("a login with AWS IAM can't use the mechanism " + only.get());
+        }
+        return iam.map(MskLogin::forCommand);
+      }
       return Optional.of(
           SaslProperties.read(values, only.or(() -> own), Optional.empty())
               .orElseThrow(() -> mistake(JAAS + " is missing; add it, or give --user")));

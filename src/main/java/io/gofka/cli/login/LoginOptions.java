@@ -7,6 +7,7 @@ import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.KerberosProperties;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.SslProperties;
+import io.gofka.mirror.login.MskLogin;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -261,6 +262,9 @@ public final class LoginOptions {
       if (login.isKerberos()) {
         return KerberosProperties.read(ownKerberos().orElseGet(config::values)).asProperties();
       }
+      if (login.isAwsIam()) {
+        return MskLogin.find(config.values()).orElseThrow().properties();
+      }
       Map<String, String> sasl = new HashMap<>();
       if (login.isBearer()) {
         sasl.putAll(tokenFile().orElseGet(config::values));
@@ -397,7 +401,8 @@ public final class LoginOptions {
               user.get(),
               password(user.get(), PASSWORD_FILE, PASSWORD_VARIABLE),
               only.or(config::mechanism)
-                  .filter(name -> !name.equals(Login.BEARER) && !name.equals(Login.GSSAPI)),
+                  .filter(
+                      name -> !List.of(Login.BEARER, Login.GSSAPI, Login.MSK_IAM).contains(name)),
               false));
     }
 

@@ -29,8 +29,11 @@ public record Login(
   public static final String PLAIN = "PLAIN";
   public static final String BEARER = "OAUTHBEARER";
 
-  /** Of Amazon MSK, for mirrors. The secret is the whole message. */
+  /** Of Amazon MSK, for mirrors and commands. The secret is the whole message. */
   public static final String MSK_IAM = "AWS_MSK_IAM";
+
+  /** The user of a login with AWS IAM, whose name only the server knows. */
+  public static final String AWS_IDENTITY = "the AWS identity";
 
   /** Those for passwords with the strongest first, then those for tokens and tickets. */
   public static final List<String> MECHANISMS =
@@ -70,6 +73,11 @@ public record Login(
 
   public boolean isBearer() {
     return mechanism.equals(Optional.of(BEARER));
+  }
+
+  /** With either mechanism of Amazon MSK. */
+  public boolean isAwsIam() {
+    return user.equals(AWS_IDENTITY) && canChange();
   }
 
   boolean canChange() {

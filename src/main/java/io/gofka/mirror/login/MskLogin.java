@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
- * A mirror's login at Amazon MSK with IAM, from the properties of Amazon's library for Kafka's Java
- * clients. No class of that library is loaded.
+ * The login of a mirror or a command at Amazon MSK with IAM, from the properties of Amazon's
+ * library for Kafka's Java clients. No class of that library is loaded.
  */
 public final class MskLogin {
   static final String ROLE_KEY_ID = "awsRoleAccessKeyId";
@@ -32,14 +33,14 @@ public final class MskLogin {
   private static final Set<String> OF_ROLE =
       Set.of(SESSION, EXTERNAL_ID, STS_REGION, ROLE_KEY_ID, ROLE_SECRET, ROLE_TOKEN);
 
-  private static final String RETRIES = "a mirror tries again without end, after short pauses";
+  private static final String RETRIES = "failed requests for keys are repeated after short pauses";
 
   /** Options that can be false at most, and why. */
   private static final Map<String, String> REFUSED =
       Map.of(
-          "awsAddDefaultProviders", "a mirror never falls back to another identity",
-          "awsDebugCreds", "a mirror logs nothing about its keys",
-          "awsShouldUseFips", "set AWS_USE_FIPS_ENDPOINT on the brokers",
+          "awsAddDefaultProviders", "Gofka never falls back to another identity",
+          "awsDebugCreds", "Gofka logs nothing about its keys",
+          "awsShouldUseFips", "set AWS_USE_FIPS_ENDPOINT on each machine that logs in",
           "awsMskRegionProvider", "the region comes from the broker's name, or from AWS_REGION",
           "awsMaxRetries", RETRIES,
           "awsMaxBackOffTimeMs", RETRIES);
@@ -148,6 +149,16 @@ public final class MskLogin {
    * @throws WrongSetting for a profile that the machine doesn't allow
    */
   public Login login(LoginMachine machine, Clock clock) {
+    return login(machine, "gofka-mirror", clock);
+  }
+
+  /** Finds keys wherever Amazon's library would for the same file. Loads and asks nothing yet. */
+  public Login forCommand() {
+    var machine = LoginMachine.ofUser(UnaryOperator.identity(), AwsKeys.ANYWHERE);
+    return login(machine, "gofka", Clock.SYSTEM);
+  }
+
+  private Login login(LoginMachine machine, String sessionName, Clock clock) {
     if (options.containsKey(PROFILE) && machine.awsKeys() == AwsKeys.ENVIRONMENT) {
       throw mistake(PROFILE, "needs gofka.remote.credentials=aws on each broker");
     }
@@ -156,15 +167,15 @@ public final class MskLogin {
             machine.environment(),
             machine.awsKeys() == AwsKeys.ANYWHERE,
             option(PROFILE),
-            option(ROLE).map(arn -> role(arn, machine)));
+            option(ROLE).map(arn -> role(arn, sessionName, machine)));
     var signatures = new MskSignatures(mechanism.equals(Login.BEARER), identity, machine, clock);
-    return new Login("the AWS identity", signatures, Optional.of(mechanism), false, Map.of());
+    return new Login(Login.AWS_IDENTITY, signatures, Optional.of(mechanism), false, Map.of());
   }
 
-  private AwsIdentity.Role role(String arn, LoginMachine machine) {
+  private AwsIdentity.Role role(String arn, String sessionName, LoginMachine machine) {
     return new AwsIdentity.Role(
         arn,
-        option(SESSION).orElse("gofka-mirror"),
+        option(SESSION).orElse(sessionName),
         option(EXTERNAL_ID),
         option(STS_REGION),
         () ->

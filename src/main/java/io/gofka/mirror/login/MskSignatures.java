@@ -56,7 +56,8 @@ final class MskSignatures implements Secret {
 
   @Override
   public CompletableFuture<String> get() {
-    return CompletableFuture.failedFuture(refusal("a signature for AWS IAM needs a broker's name"));
+    return CompletableFuture.failedFuture(
+        refusal("AWS IAM is only for Kafka's protocol; give a password or a token for HTTP"));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.KerberosProperties;
+import io.gofka.mirror.login.MskStandIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LoginOptionsTest {
   private static final String SCRAM =
@@ -56,6 +59,32 @@ class LoginOptionsTest {
     assertEquals(
         Optional.of(new Login("bob", "two")), given(Map.of(), variables).security().login());
     assertEquals(ClientSecurity.NONE, given(Map.of(), Map.of("GOFKA_TLS", "false")).security());
+  }
+
+  private String mskFile(boolean isBearer) throws IOException {
+    StringBuilder text = new StringBuilder();
+    (isBearer ? MskStandIn.iamBearer("") : MskStandIn.iam(""))
+        .forEach((name, value) -> text.append(name + "=" + value + "\n"));
+    return file(text.toString());
+  }
+
+  /** A signature would let the dashboard or the registry log in at the brokers. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void fileOfAmazonMskSignsOnlyForBrokersAndYieldsToOptions(boolean isBearer) throws IOException {
+    Map<String, String> variables =
+        Map.of("GOFKA_COMMAND_CONFIG", mskFile(isBearer), "GOFKA_PASSWORD", "one");
+
+    Login login = given(Map.of(), variables).security().login().orElseThrow();
+
+    assertTrue(login.isAwsIam());
+    assertTrue(login.authorization().isCompletedExceptionally());
+    assertEquals(
+        Optional.of(new Login("ann", "one")),
+        given(Map.of("--user", "ann"), variables).security().login());
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> given(Map.of("--sasl-mechanism", "PLAIN"), variables).security());
   }
 
   @Test

@@ -1,8 +1,11 @@
 package io.gofka.mirror.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
 
+import io.gofka.support.TestNode;
 import io.gofka.support.WireClient;
+import io.gofka.system.process.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -12,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,6 +48,7 @@ public final class MskStandIn implements AutoCloseable {
 
   private static final long SESSION_MS = 1_000;
   private static final String IAM = "AWS_MSK_IAM";
+  private static final String AMAZON = "software.amazon.msk.auth.iam.";
 
   /** Mechanism and key's id of each accepted login. */
   public final List<String> logins = new CopyOnWriteArrayList<>();
@@ -58,6 +63,36 @@ public final class MskStandIn implements AutoCloseable {
     server =
         tls.getServerSocketFactory().createServerSocket(port, 50, InetAddress.getLoopbackAddress());
     var unused = threads.submit(this::accept);
+  }
+
+  /** The broker behind a stand-in with these ports; not started. */
+  public static TestNode broker(int port, int brokerPort) {
+    String own = "PLAINTEXT://127.0.0.1:" + Ports.free();
+    return new TestNode()
+        .with("kafka.listeners", own + ",MSK://127.0.0.1:" + brokerPort)
+        .with("kafka.advertised.listeners", own + ",MSK://127.0.0.1:" + port)
+        .with("kafka.listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,MSK:PLAINTEXT");
+  }
+
+  /** The properties for Amazon's library, with these JAAS options. */
+  public static Map<String, String> iam(String options) {
+    return Map.ofEntries(
+        entry("security.protocol", "SASL_SSL"),
+        entry("sasl.mechanism", IAM),
+        entry("sasl.jaas.config", AMAZON + "IAMLoginModule required " + options + ";"),
+        entry("sasl.client.callback.handler.class", AMAZON + "IAMClientCallbackHandler"));
+  }
+
+  /** The same for OAUTHBEARER. */
+  public static Map<String, String> iamBearer(String options) {
+    String module = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
+    String handler = AMAZON + "IAMOAuthBearerLoginCallbackHandler";
+    return Map.ofEntries(
+        entry("security.protocol", "SASL_SSL"),
+        entry("sasl.mechanism", "OAUTHBEARER"),
+        entry("sasl.jaas.config", module + " required " + options + ";"),
+        entry("sasl.login.callback.handler.class", handler),
+        entry("sasl.client.callback.handler.class", handler));
   }
 
   /** Ends with the exception of the closed socket. */
@@ -76,13 +111,23 @@ public final class MskStandIn implements AutoCloseable {
       boolean isLoggedIn = false;
       while (true) {
         ByteBuffer frame = WireClient.readFrame(client);
+        if (isLoggedIn && !ApiKeys.hasId(frame.getShort(0))) { // Only Gofka has this API.
+          write(broker, frame);
+          write(client, WireClient.readFrame(broker));
+          continue;
+        }
         ByteBuffer rest = frame.duplicate();
         RequestHeader header = RequestHeader.parse(rest);
         var body = new ByteBufferAccessor(rest);
         if (header.apiKey() == ApiKeys.SASL_HANDSHAKE) {
           mechanism = SaslHandshakeRequest.parse(body, header.apiVersion()).data().mechanism();
           var offered = List.of(IAM, "OAUTHBEARER");
-          answer(client, header, new SaslHandshakeResponseData().setMechanisms(offered));
+          Errors error =
+              offered.contains(mechanism) ? Errors.NONE : Errors.UNSUPPORTED_SASL_MECHANISM;
+          answer(
+              client,
+              header,
+              new SaslHandshakeResponseData().setErrorCode(error.code()).setMechanisms(offered));
         } else if (header.apiKey() == ApiKeys.SASL_AUTHENTICATE) {
           byte[] sent = SaslAuthenticateRequest.parse(body, header.apiVersion()).data().authBytes();
           SaslAuthenticateResponseData result = logIn(mechanism, new String(sent, UTF_8));

@@ -48,7 +48,6 @@ class SourceLoginIT {
   private static final String KAFKA = "org.apache.kafka.common.security.";
   private static final String BEARER = KAFKA + "oauthbearer.OAuthBearerLoginModule required";
   private static final String PLAIN = KAFKA + "plain.PlainLoginModule required";
-  private static final String AMAZON = "software.amazon.msk.auth.iam.";
   private static final String CONFIG = "--source-config=";
 
   @TempDir Path folder;
@@ -171,7 +170,7 @@ class SourceLoginIT {
     var tls = FileTls.load(TlsSettings.of(ca.trusting(ca.node("msk"))), "The stand-in").current();
     try (var sts = new TestSts(Clock.SYSTEM, Duration.ofSeconds(4));
         var msk = new MskStandIn(tls.context(), port, behind);
-        TestNode source = behindStandIn(port, behind);
+        TestNode source = MskStandIn.broker(port, behind);
         Side started = targetWithAwsKeys(sts)) {
       target = started;
       target.nodes().get(0).launch();
@@ -232,14 +231,6 @@ class SourceLoginIT {
     }
   }
 
-  private static TestNode behindStandIn(int port, int behind) {
-    String own = "PLAINTEXT://127.0.0.1:" + Ports.free();
-    return new TestNode()
-        .with("kafka.listeners", own + ",MSK://127.0.0.1:" + behind)
-        .with("kafka.advertised.listeners", own + ",MSK://127.0.0.1:" + port)
-        .with("kafka.listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,MSK:PLAINTEXT");
-  }
-
   /** The AWS SDK finds its keys in the first place where it looks, and no server but the test's. */
   private Side targetWithAwsKeys(TestSts sts) throws IOException {
     System.getenv().keySet().stream()
@@ -284,24 +275,17 @@ class SourceLoginIT {
   }
 
   private Map<String, String> iam(String options) {
-    Map<String, String> login = new HashMap<>(ca.trusting());
-    login.put("security.protocol", "SASL_SSL");
-    login.put("sasl.mechanism", "AWS_MSK_IAM");
-    login.put("sasl.jaas.config", AMAZON + "IAMLoginModule required " + options + ";");
-    login.put("sasl.client.callback.handler.class", AMAZON + "IAMClientCallbackHandler");
-    return login;
+    return trusting(MskStandIn.iam(options));
   }
 
   private Map<String, String> iamBearer(String options) {
-    Map<String, String> login = iam("");
-    login.put("sasl.mechanism", "OAUTHBEARER");
-    login.put("sasl.jaas.config", BEARER + " " + options + ";");
-    for (String side : List.of("login", "client")) {
-      login.put(
-          "sasl." + side + ".callback.handler.class",
-          AMAZON + "IAMOAuthBearerLoginCallbackHandler");
-    }
-    return login;
+    return trusting(MskStandIn.iamBearer(options));
+  }
+
+  private Map<String, String> trusting(Map<String, String> login) {
+    Map<String, String> all = new HashMap<>(ca.trusting());
+    all.putAll(login);
+    return all;
   }
 
   private void awaitRecords(int count) {

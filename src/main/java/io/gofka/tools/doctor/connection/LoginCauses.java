@@ -33,6 +33,7 @@ record LoginCauses(HostPort address, ClientSecurity security) {
     return offered
         .flatMap(this::mismatch)
         .or(() -> kind.flatMap(known -> ofKerberos(known, failure)))
+        .or(() -> kind.flatMap(known -> ofAwsIam(known, failure)))
         .orElseGet(
             () -> kind.filter(Kind::isDenied).isPresent() ? refused(failure) : silent(failure));
   }
@@ -77,6 +78,20 @@ record LoginCauses(HostPort address, ClientSecurity security) {
             Failures.reason(failure) + ".",
             "To test Kerberos alone, run kinit, and then kvno with the broker's principal. The"
                 + " broker's log says why it refuses a ticket."));
+  }
+
+  private Optional<Obstacle> ofAwsIam(Kind kind, Throwable failure) {
+    if (security.login().filter(Login::isAwsIam).isEmpty()
+        || !(Failures.original(failure) instanceof ClientException known && known.isOfLogin())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Obstacle(
+            Check.LOGIN,
+            kind.isDenied() ? Cause.LOGIN_REFUSED : Cause.NO_ANSWER,
+            Failures.reason(failure) + ".",
+            "Run 'aws sts get-caller-identity' to see whose keys this machine has. The IAM policy"
+                + " must allow that identity kafka-cluster:Connect on this cluster."));
   }
 
   private Obstacle required(List<String> offered) {

@@ -56,7 +56,9 @@ final class RightsCheck {
     this.node = node;
     this.intent = intent;
     this.user =
-        login.filter(it -> !it.isBearer() && !it.isToken() && !it.isKerberos()).map(Login::user);
+        login
+            .filter(it -> !it.isBearer() && !it.isToken() && !it.isKerberos() && !it.isAwsIam())
+            .map(Login::user);
   }
 
   Finding ofTopic(String name) {

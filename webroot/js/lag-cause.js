@@ -33,7 +33,8 @@ export function headline(group) {
     return health(level, `${brief(group.group)} ${why.summary}`, why.evidence);
   }
   const [said, rest] = sentence(group);
-  return health(group.unread && 'warn', said, why && lags(group) && !group.unread ? why.evidence : rest);
+  const evidence = why && lags(group) && !group.unread ? why.evidence : rest;
+  return health(group.unread && 'warn', said, [evidence, group.held].filter(Boolean).join(' '));
 }
 
 function position(group, { topic, partition, offset, member }) {

@@ -4,10 +4,11 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.OpenTransaction;
+import io.gofka.client.admin.HoldingTransaction;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
+import io.gofka.tools.lag.LagAdmin;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
@@ -17,10 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import picocli.CommandLine.ParameterException;
 
 /** Says why records don't come: an open transaction, an offline partition, a silent leader. */
@@ -29,8 +27,6 @@ final class ReadWatch {
 
   /** The name of a transaction isn't worth a long wait. */
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(3);
-
-  private static final int MAX_NAMED = 3;
 
   private final PartitionOffsets.Lookup lookup;
   private final ClientConnection connection;
@@ -98,33 +94,17 @@ final class ReadWatch {
           .println(
               ("Records of %s are held back by %s. See 'gofka transactions', or read uncommitted"
                       + " records with --isolation-level read_uncommitted.")
-                  .formatted(PartitionOffsets.names(stuck.keySet()), holders(stuck.keySet())));
+                  .formatted(PartitionOffsets.names(stuck.keySet()), holders(stuck)));
     }
     toldHeldBack = stuck;
   }
 
-  private String holders(Set<TopicPartition> partitions) {
-    Set<String> names = new TreeSet<>();
-    for (OpenTransaction open : transactions()) {
-      for (OpenTransaction.Partition each : open.partitions()) {
-        var partition = new TopicPartition(each.partition().topic(), each.partition().partition());
-        if (each.firstOffset().isPresent() && partitions.contains(partition)) {
-          names.add("'" + open.name() + "'");
-        }
-      }
-    }
-    return names.isEmpty()
-        ? "an open transaction"
-        : (names.size() == 1 ? "the open transaction " : "the open transactions ")
-            + names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-            + (names.size() > MAX_NAMED ? " and others" : "");
-  }
-
-  private List<OpenTransaction> transactions() {
+  private String holders(Map<TopicPartition, Long> lastStableOffsets) {
     try {
-      return kafka.admin().transactions().await().atMost(NAME_TIMEOUT);
+      var named = new LagAdmin(kafka).holdingTransactions(lastStableOffsets);
+      return HoldingTransaction.inWords(named.await().atMost(NAME_TIMEOUT).values());
     } catch (GofkaException | TimeoutException notTold) {
-      return List.of(); // The user lacks the permission, or the brokers are older than Kafka 3.0.
+      return HoldingTransaction.inWords(List.of());
     }
   }
 }

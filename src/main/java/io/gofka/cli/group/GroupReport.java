@@ -7,7 +7,9 @@ import io.gofka.client.GroupDetails.Member;
 import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.HoldingTransaction;
 import io.gofka.client.admin.MeasuredLag;
+import io.gofka.client.admin.MeasuredLag.HeldBack;
 import io.gofka.common.Counts;
 import io.gofka.common.Words;
 import io.vertx.core.json.JsonArray;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Shows groups: a list of them, or one with its members and its lag.
@@ -29,6 +32,7 @@ import java.util.Optional;
 record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
   private static final String NONE = "-";
   private static final String UNKNOWN = "?";
+  private static final String HELD = "HELD";
   private static final String NOT_READY = "NotReady";
 
   static void printList(List<GroupDetails> groups, PrintWriter out) {
@@ -40,22 +44,64 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
   }
 
   static void printListWithLag(List<GroupReport> groups, PrintWriter out) {
+    boolean isAnyHeld = groups.stream().anyMatch(report -> report.heldBack() > 0);
     TextTable table =
-        new TextTable("GROUP", "STATE", "MEMBERS", "BEHIND", "AGE", "TYPE")
-            .numbers("MEMBERS", "BEHIND", "AGE");
+        new TextTable(
+                withHeld(isAnyHeld, HELD, "GROUP", "STATE", "MEMBERS", "BEHIND", "AGE", "TYPE"))
+            .numbers("MEMBERS", "BEHIND", "AGE", HELD);
     for (GroupReport report : groups) {
       table.add(
-          report.group.name(),
-          state(report.group),
-          members(report.group),
-          report.knowsOffsets() ? number(report.records()) : NONE,
-          age(report.records(), report.time()),
-          type(report.group));
+          (Object[])
+              withHeld(
+                  isAnyHeld,
+                  Counts.text(report.heldBack()),
+                  report.group.name(),
+                  state(report.group),
+                  members(report.group),
+                  report.knowsOffsets() ? number(report.records()) : NONE,
+                  age(report.records(), report.time()),
+                  type(report.group)));
     }
     table.print(out);
     printSwitchedOff(groups.stream().map(GroupReport::group).toList(), out);
     printNotReady(groups.stream().map(GroupReport::group).toList(), out);
     printWithoutAge(groups, out);
+    printWaiting(groups, out);
+  }
+
+  /**
+   * The column {@link #HELD} comes last, and only if it has a figure: the others keep their place.
+   */
+  private static String[] withHeld(boolean isShown, String held, String... cells) {
+    return isShown
+        ? Stream.concat(Stream.of(cells), Stream.of(held)).toArray(String[]::new)
+        : cells;
+  }
+
+  private static void printWaiting(List<GroupReport> groups, PrintWriter out) {
+    List<HeldBack> waiting =
+        groups.stream()
+            .flatMap(report -> report.measured.heldBack().values().stream())
+            .filter(held -> !held.isPassed())
+            .toList();
+    if (!waiting.isEmpty()) {
+      out.println(
+          "Consumers with read_committed get the offsets under %s only after the end of %s; see 'gofka transactions'."
+              .formatted(
+                  HELD,
+                  HoldingTransaction.inWords(
+                      waiting.stream().flatMap(held -> held.transaction().stream()).toList())));
+    }
+  }
+
+  /** The offsets behind open transactions. With {@link #records}, the lag of Kafka's tools. */
+  private long heldBack() {
+    return measured.heldBack().values().stream().mapToLong(HeldBack::offsets).sum();
+  }
+
+  private Optional<Long> heldBack(Row row) {
+    HeldBack held = measured.heldBack().get(row.partition());
+    return row.records().map(known -> held == null ? 0 : held.offsets());
   }
 
   private static void printNotReady(List<GroupDetails> groups, PrintWriter out) {
@@ -151,6 +197,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     if (!measured.committedOffsets().isEmpty()) {
       out.println();
       printLag(out);
+      printWaiting(List.of(this), out);
     }
     if (!group.members().isEmpty()) {
       out.println();
@@ -167,9 +214,18 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
           ? "lag unknown"
           : "at least " + Counts.of(lag().records(), "offset") + " behind";
     }
+    String behindTransaction = " behind an open transaction";
     if (lag().records() > 0) {
       String age = time().map(Ages::text).orElse("age unknown");
-      return Counts.of(lag().records(), "offset") + " behind, " + age;
+      return Counts.of(lag().records(), "offset")
+          + " behind, "
+          + age
+          + (heldBack() == 0
+              ? ""
+              : ", and " + Counts.text(heldBack()) + " more" + behindTransaction);
+    }
+    if (heldBack() > 0) {
+      return Counts.of(heldBack(), "offset") + behindTransaction;
     }
     // The lag covers only partitions with an offset, which one without an owner may never have got.
     int unowned =
@@ -192,19 +248,25 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
 
   private void printLag(PrintWriter out) {
     String offset = group.type() == GroupDetails.Type.SHARE ? "START" : "COMMITTED";
+    boolean isAnyHeld = heldBack() > 0;
     TextTable table =
-        new TextTable("TOPIC", "PARTITION", offset, "BEHIND", "AGE", "MEMBER")
-            .numbers("PARTITION", offset, "BEHIND", "AGE");
+        new TextTable(
+                withHeld(isAnyHeld, HELD, "TOPIC", "PARTITION", offset, "BEHIND", "AGE", "MEMBER"))
+            .numbers("PARTITION", offset, "BEHIND", "AGE", HELD);
     Map<TopicPartition, List<String>> owners = owners();
     for (Row partition : rows()) {
       List<String> ids = owners.getOrDefault(partition.partition(), List.of(NONE));
       table.add(
-          partition.partition().topic(),
-          partition.partition().partition(),
-          Counts.text(partition.committedOffset()),
-          number(partition.records()),
-          age(partition.records(), partition.time()),
-          Words.plainList(ids, 1));
+          (Object[])
+              withHeld(
+                  isAnyHeld,
+                  number(heldBack(partition)),
+                  partition.partition().topic(),
+                  String.valueOf(partition.partition().partition()),
+                  Counts.text(partition.committedOffset()),
+                  number(partition.records()),
+                  age(partition.records(), partition.time()),
+                  Words.plainList(ids, 1)));
     }
     table.print(out);
   }
@@ -258,15 +320,24 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
               .put("committedOffset", partition.committedOffset())
               .put("lagRecords", partition.records().orElse(null))
               .put("lagMs", partition.time().map(Duration::toMillis).orElse(null))
+              .put("heldBackRecords", heldBack(partition).orElse(null))
+              .put("transactionalId", transactionalId(partition).orElse(null))
               .put("member", ids.isEmpty() ? null : ids.get(0)));
     }
     JsonObject json =
         json(group, true)
             .put("lagRecords", records().orElse(null))
             .put("lagMs", time().map(Duration::toMillis).orElse(null))
+            .put("heldBackRecords", records().map(known -> heldBack()).orElse(null))
             .put("partitions", partitions);
     history.ifPresent(known -> json.put("unowned", known.getJsonObject("unowned")));
     return json;
+  }
+
+  private Optional<String> transactionalId(Row row) {
+    return Optional.ofNullable(measured.heldBack().get(row.partition()))
+        .flatMap(HeldBack::transaction)
+        .flatMap(HoldingTransaction::transactionalId);
   }
 
   static JsonObject json(GroupDetails group, boolean detailed) {

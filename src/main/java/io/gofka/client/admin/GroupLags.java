@@ -4,12 +4,15 @@ import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.admin.FirstRecords.Found;
 import io.gofka.client.admin.FirstRecords.Range;
+import io.gofka.client.admin.MeasuredLag.HeldBack;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,31 +22,57 @@ final class GroupLags {
   private GroupLags() {}
 
   /**
-   * What the group hasn't committed yet in each partition whose end is known.
+   * What the group hasn't committed yet in each partition whose ends are known.
    *
-   * @param starts first offsets that the partitions still have
-   * @param ends the last stable offsets
-   * @param highWatermarks of partitions whose committed offset lies behind the last stable one
+   * @param logs the first offsets and the high watermarks
    */
-  static Map<TopicPartition, Range> ranges(
+  static Map<TopicPartition, UnreadOffsets> unread(
       Map<TopicPartition, Long> committed,
-      Map<TopicPartition, Long> starts,
-      Map<TopicPartition, Long> ends,
-      Map<TopicPartition, Long> highWatermarks) {
-    Map<TopicPartition, Range> ranges = new HashMap<>();
+      OffsetRanges logs,
+      Map<TopicPartition, Long> lastStableOffsets) {
+    Map<TopicPartition, UnreadOffsets> unread = new HashMap<>();
     committed.forEach(
         (partition, offset) -> {
-          if (!ends.containsKey(partition)) {
-            return;
+          if (lastStableOffsets.containsKey(partition)) {
+            unread.put(
+                partition,
+                UnreadOffsets.of(
+                    offset,
+                    logs.starts().get(partition),
+                    lastStableOffsets.get(partition),
+                    logs.ends().get(partition)));
           }
-          long start = starts.get(partition);
-          long end = ends.get(partition);
-          // Such an offset is of an earlier topic with the same name: nothing of this one is read.
-          boolean foreign = offset > highWatermarks.getOrDefault(partition, Long.MAX_VALUE);
-          long from = foreign ? start : Math.max(offset, start);
-          ranges.put(partition, new Range(partition, from, Math.max(from, end)));
         });
+    return unread;
+  }
+
+  /** The part that consumers with read_committed can read now. */
+  static Map<TopicPartition, Range> readable(Map<TopicPartition, UnreadOffsets> unread) {
+    Map<TopicPartition, Range> ranges = new HashMap<>();
+    unread.forEach(
+        (partition, offsets) ->
+            ranges.put(partition, new Range(partition, offsets.from(), offsets.readableEnd())));
     return ranges;
+  }
+
+  /** The other part, in the partitions that have any. */
+  static Map<io.gofka.client.TopicPartition, HeldBack> heldBack(
+      Map<TopicPartition, UnreadOffsets> unread,
+      Map<TopicPartition, Long> lastStableOffsets,
+      Map<TopicPartition, HoldingTransaction> transactions) {
+    Map<io.gofka.client.TopicPartition, HeldBack> held = new HashMap<>();
+    unread.forEach(
+        (partition, offsets) -> {
+          if (offsets.heldBack() > 0) {
+            held.put(
+                new io.gofka.client.TopicPartition(partition.topic(), partition.partition()),
+                new HeldBack(
+                    offsets.heldBack(),
+                    offsets.from() > lastStableOffsets.get(partition),
+                    Optional.ofNullable(transactions.get(partition))));
+          }
+        });
+    return held;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.gofka.client.admin.FirstRecords.Found;
 import io.gofka.client.admin.FirstRecords.Range;
 import io.gofka.client.admin.ProgressReader.Listed;
 import io.gofka.client.connection.Fault;
+import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -12,9 +13,9 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,27 +44,32 @@ public final class LagReader {
 
   /** Waits a while for what can't be measured. */
   Future<GroupLag> lag(String group) {
-    return measured(group, waitedFor -> {})
+    return measured(group, false, waitedFor -> {})
         .compose(
             first ->
                 first.isComplete()
                     ? Future.succeededFuture(first.lag())
                     : calls.repeat(
                         ApiKey.LIST_OFFSETS,
-                        () -> measured(group, waitedFor -> {}).map(MeasuredLag::complete)));
+                        () -> measured(group, false, waitedFor -> {}).map(MeasuredLag::complete)));
   }
 
   /**
    * @param skipped gets the faults of the partitions that can't be measured
    */
   public Future<MeasuredLag> measured(String group, Consumer<Fault> skipped) {
+    return measured(group, true, skipped);
+  }
+
+  private Future<MeasuredLag> measured(
+      String group, boolean namesTransactions, Consumer<Fault> skipped) {
     return offsets
         .of(group, false)
         .compose(
             progress ->
                 progress.offsets().isEmpty()
                     ? groups.group(group).map(NONE)
-                    : lags(List.of(progress), skipped).map(lags -> lags.get(0)));
+                    : lags(List.of(progress), namesTransactions, skipped).map(lags -> lags.get(0)));
   }
 
   /** Needs no leaders. Fails if there is no such group. */
@@ -89,7 +95,7 @@ public final class LagReader {
         .compose(
             found -> {
               found.sort(Comparator.comparing(each -> each.group().name()));
-              return lags(found.stream().map(Listed::progress).toList(), skipped)
+              return lags(found.stream().map(Listed::progress).toList(), true, skipped)
                   .map(
                       lags ->
                           IntStream.range(0, found.size())
@@ -99,9 +105,11 @@ public final class LagReader {
   }
 
   /** In the same order. A partition is asked for once, however many groups read it. */
-  private Future<List<MeasuredLag>> lags(List<GroupProgress> progress, Consumer<Fault> skipped) {
+  private Future<List<MeasuredLag>> lags(
+      List<GroupProgress> progress, boolean namesTransactions, Consumer<Fault> skipped) {
     return calls.repeat( // A topic may be deleted meanwhile.
-        ApiKey.LIST_OFFSETS, () -> existing(progress).compose(left -> measure(left, skipped)));
+        ApiKey.LIST_OFFSETS,
+        () -> existing(progress).compose(left -> measure(left, namesTransactions, skipped)));
   }
 
   /** The broker keeps offsets of a deleted topic for a while. */
@@ -129,59 +137,76 @@ public final class LagReader {
                     : Future.failedFuture(cause));
   }
 
-  private Future<List<MeasuredLag>> measure(List<GroupProgress> progress, Consumer<Fault> skipped) {
-    return ranges(progress, skipped)
-        .compose(
-            ranges ->
-                times
-                    .find(ranges.stream().map(LagReader::unread).toList())
-                    .map(first -> calculate(progress, ranges, first)));
-  }
-
-  private static List<MeasuredLag> calculate(
-      List<GroupProgress> progress, List<Map<TopicPartition, Range>> ranges, Found first) {
-    long nowMs = Clock.SYSTEM.timestampMs();
-    List<MeasuredLag> lags = new ArrayList<>();
-    for (int i = 0; i < progress.size(); i++) {
-      GroupProgress group = progress.get(i);
-      GroupLag uncorrected = GroupLags.of(group.offsets(), ranges.get(i), first, nowMs);
-      GroupLag lag = GroupLags.corrected(uncorrected, group.lags());
-      lags.add(
-          new MeasuredLag(
-              lag,
-              GroupLags.withoutAge(lag, ranges.get(i), first),
-              GroupLags.unmeasured(group.offsets(), ranges.get(i))));
+  /**
+   * The ends of the logs that some groups read.
+   *
+   * @param written the first offsets and the high watermarks
+   */
+  private record Logs(OffsetRanges written, Map<TopicPartition, Long> lastStableOffsets) {
+    Map<TopicPartition, UnreadOffsets> unreadBy(GroupProgress group) {
+      return GroupLags.unread(group.offsets(), written, lastStableOffsets);
     }
-    return lags;
+
+    Map<TopicPartition, Long> withOpenTransactions() {
+      Map<TopicPartition, Long> open = new HashMap<>(lastStableOffsets);
+      open.entrySet().removeIf(it -> it.getValue() >= written.ends().get(it.getKey()));
+      return open;
+    }
   }
 
-  private static List<Range> unread(Map<TopicPartition, Range> ranges) {
-    return ranges.values().stream().filter(range -> range.from() < range.end()).toList();
-  }
-
-  private Future<List<Map<TopicPartition, Range>>> ranges(
-      List<GroupProgress> progress, Consumer<Fault> skipped) {
-    Map<TopicPartition, Long> highest = new HashMap<>();
-    progress.forEach(
-        group -> group.offsets().forEach((each, offset) -> highest.merge(each, offset, Math::max)));
+  /** In the order that {@link UnreadOffsets#of} needs. */
+  private Future<Logs> logs(List<GroupProgress> progress, Consumer<Fault> skipped) {
+    Set<TopicPartition> partitions = new HashSet<>();
+    progress.forEach(group -> partitions.addAll(group.offsets().keySet()));
     return calls
-        .ranges(highest.keySet(), true, skipped)
+        .ranges(partitions, false, skipped)
         .compose(
-            known -> {
-              Map<TopicPartition, Long> starts = known.starts();
-              Map<TopicPartition, Long> ends = known.ends();
-              List<TopicPartition> beyond =
-                  ends.keySet().stream()
-                      .filter(each -> highest.get(each) > ends.get(each))
-                      .toList();
-              return calls
-                  .offsets(false)
-                  .latest(beyond)
+            written ->
+                calls
+                    .offsets(true)
+                    .skipping(skipped)
+                    .latest(written.ends().keySet())
+                    .map(lastStableOffsets -> new Logs(written, lastStableOffsets)));
+  }
+
+  private Future<List<MeasuredLag>> measure(
+      List<GroupProgress> progress, boolean namesTransactions, Consumer<Fault> skipped) {
+    return logs(progress, skipped)
+        .compose(
+            logs -> {
+              var named =
+                  new HoldingTransactionReader(calls)
+                      .at(namesTransactions ? logs.withOpenTransactions() : Map.of());
+              Future<Found> first =
+                  times.find(progress.stream().map(it -> toRead(logs.unreadBy(it))).toList());
+              return Future.all(named, first)
                   .map(
-                      watermarks ->
+                      both ->
                           progress.stream()
-                              .map(one -> GroupLags.ranges(one.offsets(), starts, ends, watermarks))
+                              .map(group -> calculate(group, logs, first.result(), named.result()))
                               .toList());
             });
+  }
+
+  private static List<Range> toRead(Map<TopicPartition, UnreadOffsets> unread) {
+    return GroupLags.readable(unread).values().stream()
+        .filter(range -> range.from() < range.end())
+        .toList();
+  }
+
+  private static MeasuredLag calculate(
+      GroupProgress group,
+      Logs logs,
+      Found first,
+      Map<TopicPartition, HoldingTransaction> transactions) {
+    Map<TopicPartition, UnreadOffsets> unread = logs.unreadBy(group);
+    Map<TopicPartition, Range> ranges = GroupLags.readable(unread);
+    GroupLag uncorrected = GroupLags.of(group.offsets(), ranges, first, Clock.SYSTEM.timestampMs());
+    GroupLag lag = GroupLags.corrected(uncorrected, group.lags());
+    return new MeasuredLag(
+        lag,
+        GroupLags.withoutAge(lag, ranges, first),
+        GroupLags.unmeasured(group.offsets(), ranges),
+        GroupLags.heldBack(unread, logs.lastStableOffsets(), transactions));
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,10 +18,30 @@ import java.util.TreeMap;
  *     fails. Their records are counted, but the times of {@code lag} leave them out
  * @param unmeasured the committed offsets of the partitions whose leaders can't be asked; {@code
  *     lag} leaves these partitions out
+ * @param heldBack what lies behind open transactions, which {@code lag} leaves out too
  */
 public record MeasuredLag(
-    GroupLag lag, Set<TopicPartition> withoutAge, Map<TopicPartition, Long> unmeasured) {
+    GroupLag lag,
+    Set<TopicPartition> withoutAge,
+    Map<TopicPartition, Long> unmeasured,
+    Map<TopicPartition, HeldBack> heldBack) {
+  /**
+   * The uncommitted offsets of one partition from its last stable offset on.
+   *
+   * @param isPassed whether the group has read records of the transaction, and so doesn't wait
+   * @param transaction empty if the brokers don't tell it
+   */
+  public record HeldBack(
+      long offsets, boolean isPassed, Optional<HoldingTransaction> transaction) {}
+
+  /** Without open transactions. */
+  public MeasuredLag(
+      GroupLag lag, Set<TopicPartition> withoutAge, Map<TopicPartition, Long> unmeasured) {
+    this(lag, withoutAge, unmeasured, Map.of());
+  }
+
   public MeasuredLag {
+    heldBack = Map.copyOf(heldBack);
     withoutAge = Set.copyOf(withoutAge);
     unmeasured = Map.copyOf(unmeasured);
   }

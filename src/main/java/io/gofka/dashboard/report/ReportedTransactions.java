@@ -2,6 +2,7 @@ package io.gofka.dashboard.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.Section;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,25 @@ import java.util.Optional;
 public record ReportedTransactions(
     Map<String, Part> partitions, Optional<Coordinator> coordinator) {
   public static final Section<ReportedTransactions> SECTION = new Section<>("transactions") {};
+
+  /** Of the nodes that answer. */
+  public static List<ReportedTransactions> allOf(Cluster cluster) {
+    return cluster.nodes().values().stream()
+        .filter(node -> node.lost().isEmpty())
+        .flatMap(node -> node.find(SECTION).stream())
+        .toList();
+  }
+
+  /** Empty if no coordinator has reported an open transaction of the producer. */
+  public static Optional<String> transactionalId(
+      List<ReportedTransactions> reports, long producerId) {
+    return reports.stream()
+        .flatMap(report -> report.coordinator().stream())
+        .flatMap(coordinator -> coordinator.open().entrySet().stream())
+        .filter(open -> open.getValue().producerId() == producerId)
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
 
   /** An open transaction in one partition. */
   public record Part(

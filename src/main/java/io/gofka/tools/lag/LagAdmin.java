@@ -5,6 +5,8 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.admin.AdminParts;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.HoldingTransaction;
+import io.gofka.client.admin.HoldingTransactionReader;
 import io.gofka.client.admin.Partial;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.connection.ClientLoop;
@@ -44,7 +46,32 @@ public final class LagAdmin {
 
   /** Fetches a batch or more of each partition. */
   public Uni<Map<TopicPartition, NextRecord>> nextRecords(Map<TopicPartition, Long> from) {
-    return loop.uni(() -> new NextRecords(parts.calls()).find(from));
+    return loop.uni(() -> new NextRecords(parts.calls()).find(from).compose(this::named));
+  }
+
+  private Future<Map<TopicPartition, NextRecord>> named(Map<TopicPartition, NextRecord> next) {
+    Map<TopicPartition, Long> held = new HashMap<>();
+    next.forEach(
+        (partition, record) -> {
+          if (record.kind() == NextRecord.Kind.OPEN_TRANSACTION) {
+            held.put(partition, record.offset());
+          }
+        });
+    return new HoldingTransactionReader(parts.calls())
+        .at(held)
+        .map(
+            found -> {
+              Map<TopicPartition, NextRecord> all = new HashMap<>(next);
+              found.forEach(
+                  (partition, open) -> all.put(partition, next.get(partition).heldBy(open)));
+              return all;
+            });
+  }
+
+  /** See {@link HoldingTransactionReader#at}. */
+  public Uni<Map<TopicPartition, HoldingTransaction>> holdingTransactions(
+      Map<TopicPartition, Long> lastStableOffsets) {
+    return loop.uni(() -> new HoldingTransactionReader(parts.calls()).at(lastStableOffsets));
   }
 
   /** Fails with {@link GofkaException.Refused} if the reset would skip anything but the target. */

@@ -1,5 +1,6 @@
 package io.gofka.tools.lag;
 
+import io.gofka.client.admin.HoldingTransaction;
 import io.gofka.common.Counts;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.lag.LagCause.Kind;
@@ -101,19 +102,25 @@ final class LagRule {
   }
 
   private LagCause noMembers() {
+    List<PartitionProgress> held = heldBack();
+    String behindTransactions =
+        held.isEmpty()
+            ? ""
+            : " Records of %s are held back by %s.".formatted(names(held), holders(held));
     return waiting.isEmpty()
         ? new LagCause(
             Kind.NO_MEMBERS,
             "has no members.",
-            watch.latest().unmeasured() == 0
-                ? "No committed record waits at its offsets."
-                : withoutLeader(),
+            (watch.latest().unmeasured() == 0
+                    ? "No committed record waits at its offsets."
+                    : withoutLeader())
+                + behindTransactions,
             "",
             List.of())
         : atRecords(
             Kind.NO_MEMBERS,
             "has no members.",
-            "Records wait in " + names(waiting) + ".",
+            "Records wait in " + names(waiting) + "." + behindTransactions,
             "Start a consumer, unless the consumers assign partitions themselves, as Flink does. If a consumer fails at a record, stop it and skip that record. ",
             waiting);
   }
@@ -156,15 +163,23 @@ final class LagRule {
         || (isHot(partition) && partition.standsMs() < MAX_BATCH_MS);
   }
 
+  private List<PartitionProgress> heldBack() {
+    return only(standing, it -> next(it).kind() == NextRecord.Kind.OPEN_TRANSACTION);
+  }
+
+  private String holders(List<PartitionProgress> held) {
+    return HoldingTransaction.inWords(
+        held.stream().flatMap(it -> next(it).transaction().stream()).toList());
+  }
+
   private Optional<LagCause> openTransaction() {
-    List<PartitionProgress> held =
-        only(standing, it -> isOwned(it) && next(it).kind() == NextRecord.Kind.OPEN_TRANSACTION);
+    List<PartitionProgress> held = only(heldBack(), this::isOwned);
     return first(held)
         .map(
             it ->
                 new LagCause(
                     Kind.OPEN_TRANSACTION,
-                    "waits for an open transaction " + place(held) + ".",
+                    "waits for " + holders(held) + " " + place(held) + ".",
                     "Consumers with read_committed go on when the transaction ends.",
                     "'gofka transactions' names its producer, and can end it.",
                     List.of()));

@@ -1,5 +1,7 @@
 package io.gofka.tools.lag;
 
+import io.gofka.client.admin.HoldingTransaction;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -7,8 +9,10 @@ import java.util.OptionalLong;
  *
  * @param offset of the record or the open transaction; otherwise where the search began
  * @param abortedOffset of an earlier record that only consumers with read_uncommitted get
+ * @param transaction the open transaction, if the brokers tell it
  */
-public record NextRecord(Kind kind, long offset, OptionalLong abortedOffset) {
+public record NextRecord(
+    Kind kind, long offset, OptionalLong abortedOffset, Optional<HoldingTransaction> transaction) {
   public enum Kind {
     RECORD,
     OPEN_TRANSACTION,
@@ -20,5 +24,13 @@ public record NextRecord(Kind kind, long offset, OptionalLong abortedOffset) {
 
   public NextRecord(Kind kind, long offset) {
     this(kind, offset, OptionalLong.empty());
+  }
+
+  public NextRecord(Kind kind, long offset, OptionalLong abortedOffset) {
+    this(kind, offset, abortedOffset, Optional.empty());
+  }
+
+  NextRecord heldBy(HoldingTransaction open) {
+    return new NextRecord(kind, offset, abortedOffset, Optional.of(open));
   }
 }

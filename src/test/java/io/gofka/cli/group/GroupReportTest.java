@@ -11,7 +11,9 @@ import io.gofka.client.GroupDetails.Task;
 import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.HoldingTransaction;
 import io.gofka.client.admin.MeasuredLag;
+import io.gofka.client.admin.MeasuredLag.HeldBack;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -95,6 +97,27 @@ class GroupReportTest {
             "Warning: no member owns 1 partition."),
         text.lines().skip(1).limit(2).toList());
     assertTrue(text.endsWith("2      4  orders[0-1]  orders[0]\n"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void bothFiguresAreShownAndOnlyAWaitingGroupIsToldOfTheTransaction(boolean passed, boolean told) {
+    var held =
+        new HeldBack(70, passed, Optional.of(new HoldingTransaction(7, Optional.of("till"))));
+    var measured =
+        new MeasuredLag(BILLING.measured().lag(), Set.of(), Map.of(), Map.of(SECOND, held));
+    var report = new GroupReport(BILLING.group(), measured, Optional.empty());
+
+    report.print(new PrintWriter(out));
+
+    String text = out.toString();
+    assertTrue(
+        text.contains("12,480 offsets behind, 3 min, and 70 more behind an open transaction"),
+        text);
+    assertEquals(told, text.contains("the open transaction 'till'"), text);
+    JsonObject second = report.jsonDetailed().getJsonArray("partitions").getJsonObject(1);
+    assertEquals(70, second.getLong("heldBackRecords"));
+    assertEquals("till", second.getString("transactionalId"));
   }
 
   @Test

@@ -19,28 +19,32 @@ class GroupLagsTest {
   private static final long START = 100;
   private static final long END = 200;
 
-  private static Range range(long committed, Map<TopicPartition, Long> highWatermarks) {
-    return GroupLags.ranges(
-            Map.of(FIRST, committed), Map.of(FIRST, START), Map.of(FIRST, END), highWatermarks)
-        .get(FIRST);
+  private static UnreadOffsets unread(long committed, long highWatermark) {
+    return UnreadOffsets.of(committed, START, END, highWatermark);
   }
 
   @Test
   void groupIsBehindFromItsOffsetOrTheBeginningOfTheLog() {
-    assertEquals(new Range(FIRST, 150, END), range(150, Map.of()));
-    assertEquals(new Range(FIRST, END, END), range(END, Map.of()));
-    assertEquals(new Range(FIRST, START, END), range(7, Map.of()));
+    assertEquals(new UnreadOffsets(150, END, END), unread(150, END));
+    assertEquals(new UnreadOffsets(END, END, END), unread(END, END));
+    assertEquals(new UnreadOffsets(START, END, END), unread(7, END));
   }
 
-  /** It has read records of a transaction that is still open. */
   @Test
-  void groupThatIsAheadOfOpenTransactionsIsNotBehind() {
-    assertEquals(new Range(FIRST, 210, 210), range(210, Map.of(FIRST, 220L)));
+  void openTransactionHoldsBackWhatTheGroupHasNotRead() {
+    assertEquals(20, unread(150, 220).heldBack());
+    assertEquals(new UnreadOffsets(210, 210, 220), unread(210, 220));
+  }
+
+  /** The last stable offset is read later, and is the higher figure on a busy topic. */
+  @Test
+  void recordsThatArriveBetweenTwoRequestsAreNotHeldBack() {
+    assertEquals(new UnreadOffsets(150, END, END), unread(150, 190));
   }
 
   @Test
   void offsetOfAnEarlierTopicCountsAsNothingRead() {
-    assertEquals(new Range(FIRST, START, END), range(5000, Map.of(FIRST, 220L)));
+    assertEquals(new UnreadOffsets(START, END, 220), unread(5000, 220));
   }
 
   @Test

@@ -124,7 +124,10 @@ class LagIT {
       commit("books", "paid", 1);
 
       assertEquals(new NextRecord(Kind.RECORD, 4, OptionalLong.of(2)), next(1));
-      assertEquals(new NextRecord(Kind.OPEN_TRANSACTION, 8), next(7));
+      NextRecord held = next(7);
+      assertEquals(List.of(Kind.OPEN_TRANSACTION, 8L), List.of(held.kind(), held.offset()));
+      assertEquals(OptionalLong.empty(), held.abortedOffset());
+      assertEquals("till", held.transaction().orElseThrow().transactionalId().orElseThrow());
       assertEquals(new NextRecord(Kind.RECORD, 9), next(9));
       assertRefused("the next record is at offset 4", skip(1, 1));
       assertRefused("an open transaction begins, at offset 8", skip(1, 8));

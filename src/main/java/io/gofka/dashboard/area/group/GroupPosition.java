@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.client.admin.UnreadOffsets;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.area.group.LogEnds.Point;
@@ -83,9 +84,9 @@ final class GroupPosition {
 
   /** The first offset that the group reads next, and that the log has. */
   private long next(LogState log) {
-    boolean foreign = offset > log.end() && committedMs < log.seenMs() - MAX_REPORT_DELAY_MS;
-    // Such an offset is of an earlier log: consumers begin anew there.
-    long from = foreign ? log.start() : Math.max(offset, log.start());
+    boolean mayBeNewerThanLog = committedMs >= log.seenMs() - MAX_REPORT_DELAY_MS;
+    long committed = mayBeNewerThanLog ? Math.min(offset, log.end()) : offset;
+    long from = UnreadOffsets.of(committed, log.start(), log.end()).from();
     return Math.min(Math.max(from, nothingBefore), log.end());
   }
 

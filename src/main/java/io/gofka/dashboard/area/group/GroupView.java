@@ -30,6 +30,7 @@ final class GroupView implements View {
 
   /**
    * @param why from {@link LagCauses}
+   * @param held from {@link HeldBackNote}
    * @param runs whether a node runs the members for the dashboard, where they can be changed
    * @param streams whether a {@link StreamsView} may have more
    */
@@ -40,6 +41,7 @@ final class GroupView implements View {
       Optional<JsonObject> history,
       Optional<Long> lostAt,
       Optional<JsonObject> why,
+      Optional<String> held,
       boolean known,
       String group,
       String state,
@@ -130,6 +132,7 @@ final class GroupView implements View {
             report.history().filter(history -> seesHistory),
             group.trouble().map(GroupTrouble::sinceMs).filter(sinceMs -> sinceMs > 0),
             causes.onShown(group, report, members, caller).map(cause -> cause.json()),
+            HeldBackNote.of(group, cluster, caller),
             true,
             name,
             group.state(),

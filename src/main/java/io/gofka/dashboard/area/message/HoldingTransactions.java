@@ -9,8 +9,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** The open transactions that keep records of a selection from readers of committed records. */
 final class HoldingTransactions {
@@ -24,11 +22,7 @@ final class HoldingTransactions {
    * it.
    */
   static JsonArray shown(Cluster cluster, Selection selection, Caller caller) {
-    List<ReportedTransactions> reports =
-        cluster.nodes().values().stream()
-            .filter(node -> node.lost().isEmpty())
-            .flatMap(node -> node.find(ReportedTransactions.SECTION).stream())
-            .toList();
+    List<ReportedTransactions> reports = ReportedTransactions.allOf(cluster);
     JsonArray shown = new JsonArray();
     reports.stream()
         .flatMap(report -> report.partitions().values().stream())
@@ -45,22 +39,12 @@ final class HoldingTransactions {
                       .put("producer", part.producerId())
                       .put("began", part.beganMs());
               cluster.image().mirrored(part.topic()).ifPresent(it -> one.put("mirrored", true));
-              transactionalId(reports, part.producerId())
+              ReportedTransactions.transactionalId(reports, part.producerId())
                   .filter(id -> !one.containsKey("mirrored"))
                   .filter(id -> caller.may(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
                   .ifPresent(id -> one.put("id", id));
               shown.add(one);
             });
     return shown;
-  }
-
-  private static Optional<String> transactionalId(
-      List<ReportedTransactions> reports, long producerId) {
-    return reports.stream()
-        .flatMap(report -> report.coordinator().stream())
-        .flatMap(coordinator -> coordinator.open().entrySet().stream())
-        .filter(open -> open.getValue().producerId() == producerId)
-        .map(Map.Entry::getKey)
-        .findFirst();
   }
 }

@@ -44,7 +44,7 @@ class RepairDayIT {
 
   @Test
   void partitionsGetLeadersWithoutTheStoppedNode() throws Exception {
-    try (Cluster cluster = Cluster.combined(3, SETTINGS)) {
+    try (Cluster cluster = Cluster.combined(3, SETTINGS, Broker::create)) {
       cluster.start();
       List<Broker> others = List.of(cluster.node(1), cluster.node(2));
       bootstrap = others.get(0).bootstrap() + "," + others.get(1).bootstrap();

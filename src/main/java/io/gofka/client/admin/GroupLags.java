@@ -92,7 +92,8 @@ final class GroupLags {
       Range range = each.getValue();
       long left = first.empty().contains(range) ? 0 : range.end() - range.from();
       long timeMs = left == 0 ? nowMs : first.timesMs().getOrDefault(range, nowMs);
-      Duration time = Duration.ofMillis(Math.max(0, nowMs - timeMs)); // Clocks differ.
+      // Clocks differ, and records from before Kafka 0.10 have no timestamp.
+      Duration time = Duration.ofMillis(timeMs < 0 ? 0 : Math.max(0, nowMs - timeMs));
       partitions.add(
           new PartitionLag(
               new io.gofka.client.TopicPartition(partition.topic(), partition.partition()),

@@ -48,7 +48,7 @@ final class ProxyOutcomes {
     } else {
       Refused refused = Failures.refusal(sent.cause(), "The record was not written");
       switch (refused.kind()) {
-        case NO_ANSWER ->
+        case NO_ANSWER, BUG ->
             fail(
                 ProxyCodes.RETRIABLE_KAFKA_ERROR,
                 "The record may have been written. " + refused.getMessage());

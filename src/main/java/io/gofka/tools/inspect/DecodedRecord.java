@@ -5,6 +5,7 @@ import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.SchemaLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A record with its key and value as UTF-8. Data that its format can't read is unchanged, so that a
@@ -23,6 +24,9 @@ public record DecodedRecord(
   /** Shorter JSON has neither too many levels nor too many digits. */
   private static final int SHORT_JSON = 2 * SchemaLimits.MAX_DEPTH;
 
+  /** A string is exported as UTF-8, which can't hold half of a surrogate pair. */
+  private static final Pattern WITH_HALF_OF_PAIR = Pattern.compile("(?is)^\".*\\\\ud[89a-f]");
+
   /** With the stored bytes in place of JSON that is too large or too deep to be encoded again. */
   DecodedRecord restorable() {
     boolean ofKey = isRestorable(keySchema);
@@ -36,6 +40,9 @@ public record DecodedRecord(
   }
 
   private static boolean isRestorable(Optional<SchemaText> schema) {
+    if (schema.flatMap(SchemaText::json).filter(WITH_HALF_OF_PAIR.asPredicate()).isPresent()) {
+      return false;
+    }
     try {
       schema
           .flatMap(SchemaText::json)

@@ -257,24 +257,23 @@ public final class RecordSchemas {
       List<SubjectVersion> names = uses.get(data.id());
       Optional<SubjectVersion> own = data.ownAmong(names);
       name = own.or(() -> names.stream().findFirst());
-      mayBeNumber = own.isEmpty() && !isCertain(data);
+      mayBeNumber = own.isEmpty() && data.mayBeNumber() && !certainUses.contains(data.use());
     }
     SchemaText text = read(data.envelope(), entry, name);
+    if (!data.mayBeNumber() && text.json().isPresent()) {
+      noteCertainUse(data);
+    }
     return mayBeNumber
         ? text.json().map(json -> unread(entry, name, numberOr(data, json)))
         : Optional.of(text);
   }
 
-  /** Whether the data, or earlier data in its place, has an id that can't be part of a number. */
-  private boolean isCertain(Candidate data) {
-    if (data.mayBeNumber()) {
-      return certainUses.contains(data.use());
-    }
+  /** The data fits its schema and is no number, so later data in its place is no number either. */
+  private synchronized void noteCertainUse(Candidate data) {
     if (certainUses.size() >= MAX_IDS) {
       certainUses.clear();
     }
     certainUses.add(data.use());
-    return true;
   }
 
   private static Problem numberOr(Candidate data, String json) {

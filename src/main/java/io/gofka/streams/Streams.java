@@ -222,13 +222,8 @@ public interface Streams {
   /**
    * Declares that the records of this input need no records of other partitions. By default, an
    * instance stops if a join or state may miss records of a key in another partition. Declare it if
-   * such records are dropped by a join or a processor, which the check can't run. If the
-   * declaration is false, results are wrong without a warning.
-   *
-   * <p>Before it stops, the check runs the functions on the way of the other partition's records,
-   * to see whether they are dropped. That includes {@code mapAsync}, so these records get further
-   * calls. An application that goes on with {@linkplain StreamsStatus#doubts doubts} makes no such
-   * calls.
+   * such records are dropped by {@code mapAsync}, a join or a processor, which the check can't run.
+   * If the declaration is false, results are wrong without a warning.
    *
    * <p>A join or state is still checked unless all its inputs are declared. It is always checked if
    * it also gets records from a repartition topic.

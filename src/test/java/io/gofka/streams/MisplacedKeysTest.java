@@ -10,7 +10,6 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.streams.state.StoreException;
-import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,20 +87,6 @@ class MisplacedKeysTest {
         IN.record("a", "x"));
 
     assertEquals(List.of("xnull"), output());
-  }
-
-  @Test
-  void recordThatACallDropsMissesNothing() {
-    app.stream(IN)
-        .mapAsync(1, value -> Uni.createFrom().item(value.isEmpty() ? null : value))
-        .aggregate("n", Aggregate.count())
-        .changes()
-        .map(count -> "" + count.after())
-        .to(OUT);
-    start(IN.record("a", "").partition(0), IN.record("a", "x"), IN.record("a", "y"));
-
-    assertEquals(List.of("1", "2"), output());
-    assertStopsAt(IN.record("a", "z").partition(0), "is also in in-1");
   }
 
   @Test

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * What the {@code APP.streams} of an application that writes an input tells, and so how long
@@ -41,14 +40,13 @@ final class WriterStatus implements StatusFeed.Listener {
   private final long waitMs;
   private final Scope scope;
   private final ClusterAccess cluster;
-  private final Consumer<String> warn;
+  private final Warnings warnings;
   private final StatusFeed feed;
   private Access access = Access.READABLE;
   private boolean hasWarned;
 
   /**
    * @param waitMs how long the writer may be down
-   * @param warn is told once that the topic may not be read
    */
   WriterStatus(
       String application,
@@ -56,12 +54,12 @@ final class WriterStatus implements StatusFeed.Listener {
       Scope outer,
       ClusterAccess cluster,
       Readers readers,
-      Consumer<String> warn) {
+      Warnings warnings) {
     this.application = application;
     this.waitMs = waitMs;
     this.scope = outer.inner();
     this.cluster = cluster;
-    this.warn = warn;
+    this.warnings = warnings;
     this.feed = new StatusFeed(application, Set.of(), scope, readers, this);
   }
 
@@ -109,30 +107,11 @@ final class WriterStatus implements StatusFeed.Listener {
       feed.stop();
       if (!hasWarned) {
         hasWarned = true;
-        warn.accept(
+        warnings.warnNow(
             "Windows and timers wait for %s, which writes an input, but its topic %s can't be read. Their results are exact, but can come over an hour later. Allow Read on the topic %2$s"
                 .formatted(application, feed.partition.topic()));
       }
     }
-  }
-
-  boolean isForbidden() {
-    return access == Access.FORBIDDEN;
-  }
-
-  /** Whether its topic has lately been read to the end. */
-  boolean isFollowed() {
-    return access == Access.READABLE && feed.isCurrent();
-  }
-
-  /** True unless its graph rules that out, or is still being read. */
-  boolean mayWriteByWallClock(String topic) {
-    return isFollowed()
-        ? feed.read()
-            .lastGraph(application)
-            .map(graph -> graph.mayWriteByWallClock(topic))
-            .orElse(true)
-        : isForbidden();
   }
 
   Optional<OutputTimes> times() {

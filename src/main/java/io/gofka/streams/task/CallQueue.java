@@ -7,7 +7,6 @@ import io.gofka.streams.Origin;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.state.Bytes;
-import io.gofka.streams.topology.Node;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
  */
 final class CallQueue {
   private static final int RECORDS_PER_CALL = 4;
-  static final long STUCK_AFTER_MS = 60_000;
+  private static final long STUCK_AFTER_MS = 60_000;
 
   private final Stage stage;
   private final TaskContext task;
@@ -137,14 +136,12 @@ final class CallQueue {
     }
     return nowMs - first.startedAtMs < STUCK_AFTER_MS
         ? Optional.empty()
-        : Optional.of(unanswered(stage.node, StepRunner.place(first)));
+        : Optional.of(
+            "%s has had no answer for %s for a minute"
+                .formatted(stage.node, StepRunner.place(first)));
   }
 
-  static String unanswered(Node node, String place) {
-    return "%s has had no answer for %s for a minute".formatted(node, place);
-  }
-
-  final class Entry implements Step, TaskEffect.Call.Caller {
+  final class Entry implements Step {
     private final Element<?, ?> record;
     private final Supplier<Uni<?>> call;
     private final Bytes key;
@@ -177,15 +174,14 @@ final class CallQueue {
       task.effects.add(new TaskEffect.Call(stage.node, this));
     }
 
-    @Override
-    public Uni<?> call() {
+    /** On any thread. A function that returns {@code null} drops the record. */
+    Uni<?> call() {
       return span.inChild(
           "mapAsync",
           child -> Objects.<Uni<?>>requireNonNullElse(call.get(), Uni.createFrom().nullItem()));
     }
 
-    @Override
-    public void onAnswer(Object answer, Throwable cause) {
+    void onAnswer(Object answer, Throwable cause) {
       result = answer;
       failure = cause;
       if (cause == null) {

@@ -17,66 +17,41 @@ import java.util.Optional;
 
 /**
  * Finds out whether a sampled record of another partition reaches an operator, by running the
- * functions on its way. It changes no state, and doesn't run {@code peek}.
- *
- * @param makesCalls whether it runs {@code mapAsync}, by {@link TrialCalls}
+ * functions on its way. It changes no state, and runs neither {@code peek} nor {@code mapAsync}.
  */
-record DryRun(TaskContext task, Map<Node, Stage> stages, boolean makesCalls, StoredRecord record) {
-  /** In the order of certainty. */
-  enum Reach {
-    NO,
-    /** Only the record's own task can tell. */
-    PERHAPS,
-    YES;
-
-    Reach or(Reach other) {
-      return compareTo(other) > 0 ? this : other;
-    }
-
-    Reach and(Reach other) {
-      return compareTo(other) < 0 ? this : other;
-    }
-  }
-
+record DryRun(Map<Node, Stage> stages, HandlerPolicy policy, StoredRecord record) {
   /**
-   * @param unknown whether further results come, which only the record's own task can compute
+   * @param hasUnknown whether further results may come, which only the record's own task can
+   *     compute
    */
-  private record Flow(List<Element<?, ?>> known, Reach unknown) {
-    static final Flow NONE = new Flow(List.of(), Reach.NO);
+  private record Flow(List<Element<?, ?>> known, boolean hasUnknown) {
+    static final Flow NONE = new Flow(List.of(), false);
 
-    Reach reach() {
-      return known.isEmpty() ? unknown : Reach.YES;
+    boolean hasAny() {
+      return hasUnknown || !known.isEmpty();
     }
 
     Flow plus(Flow other) {
       List<Element<?, ?>> all = new ArrayList<>(known);
       all.addAll(other.known);
-      return new Flow(all, unknown.or(other.unknown));
+      return new Flow(all, hasUnknown || other.hasUnknown);
     }
   }
 
-  /** Whether the record reaches any of these inputs. */
-  Reach reach(List<Node.Input> inputs) {
-    return inputs.stream().map(this::reach).reduce(Reach.NO, Reach::or);
-  }
-
-  private Reach reach(Node.Input input) {
+  boolean mayReach(Node.Input input) {
     try {
-      return flowFrom(input.node()).reach();
-    } catch (OutOfMemoryError | TrialCalls.AwaitedException notOfTheRecord) {
-      throw notOfTheRecord;
+      return flowFrom(input.node()).hasAny();
+    } catch (OutOfMemoryError fatal) {
+      throw fatal;
     } catch (Throwable failure) {
       if (CodecFailures.isOutage(failure)) {
         throw failure;
       }
-      if (failure instanceof TrialCalls.FailedException) {
-        return Reach.PERHAPS; // The call of its own task may have succeeded.
-      }
-      // Unless the policy drops the sampled record, its own task tries it until it succeeds.
-      HandlerPolicy.End end = task.setup.policy().end();
-      return end == HandlerPolicy.End.SKIP || end == HandlerPolicy.End.DEAD_LETTER
-          ? Reach.NO
-          : Reach.PERHAPS;
+      // The current record is not at fault. Unless the policy drops the sampled record, its own
+      // task
+      // tries it until it succeeds.
+      return policy.end() != HandlerPolicy.End.SKIP
+          && policy.end() != HandlerPolicy.End.DEAD_LETTER;
     }
   }
 
@@ -89,19 +64,11 @@ record DryRun(TaskContext task, Map<Node, Stage> stages, boolean makesCalls, Sto
             .filter(input -> !input.isLookup())
             .map(input -> flowFrom(input.node()))
             .reduce(Flow.NONE, Flow::plus);
-    return switch (makesCalls && node.concurrency() > 0
-        ? Node.Results.COMPUTABLE
-        : node.results()) {
+    return switch (node.results()) {
       case UNCHANGED -> in;
       case COMPUTABLE ->
-          new Flow(
-              stages.get(node).resultsFor(in.known(), origin()), in.unknown().and(Reach.PERHAPS));
-      case UNKNOWN ->
-          new Flow(
-              List.of(),
-              task.layout().topology().placement().changesRowForEachRecord(node)
-                  ? in.reach()
-                  : in.reach().and(Reach.PERHAPS));
+          new Flow(stages.get(node).resultsFor(in.known(), origin()), in.hasUnknown());
+      case UNKNOWN -> new Flow(List.of(), in.hasAny());
     };
   }
 
@@ -124,6 +91,6 @@ record DryRun(TaskContext task, Map<Node, Stage> stages, boolean makesCalls, Sto
             reader.keepsTombstones() ? Optional.of(value) : value,
             source.timestamp().map(of -> Times.of(of.apply(value))).orElse(read.timestampMs()),
             read.headers());
-    return new Flow(List.of(element), Reach.NO);
+    return new Flow(List.of(element), false);
   }
 }

@@ -37,21 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /** One operator in one task: where its records go, how far its time is, and what is due. */
 final class Stage implements OperatorContext {
   private record Edge(int output, Stage to, int port) {}
 
-  private static final class Trial {
-    final Origin origin;
-    final List<Element<?, ?>> results = new ArrayList<>();
-    int calls;
-
-    Trial(Origin origin) {
-      this.origin = origin;
-    }
-  }
+  private record Trial(Origin origin, List<Element<?, ?>> results) {}
 
   final Node node;
 
@@ -255,10 +246,10 @@ final class Stage implements OperatorContext {
   /** For a {@link DryRun}. */
   @SuppressWarnings("unchecked") // The description has checked the types.
   List<Element<?, ?>> resultsFor(List<Element<?, ?>> given, Origin origin) {
-    trial = new Trial(origin);
+    trial = new Trial(origin, new ArrayList<>());
     try {
       given.forEach(record -> operator.onRecord((Element<Object, Object>) record));
-      return trial.results;
+      return trial.results();
     } finally {
       trial = null;
     }
@@ -379,7 +370,7 @@ final class Stage implements OperatorContext {
   @Override
   public void emit(int output, Element<?, ?> record) {
     if (trial != null) {
-      trial.results.add(record);
+      trial.results().add(record);
       return;
     }
     for (Edge edge : edges) {
@@ -523,7 +514,7 @@ final class Stage implements OperatorContext {
 
   @Override
   public Origin origin() {
-    return trial == null ? task.step.input() : trial.origin;
+    return trial == null ? task.step.input() : trial.origin();
   }
 
   @Override
@@ -577,12 +568,7 @@ final class Stage implements OperatorContext {
 
   @Override
   public <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function) {
-    Supplier<Uni<?>> call = () -> function.apply(record.value());
-    if (trial == null) {
-      calls.add(record, call);
-    } else {
-      emitIfAny(record, task.trialCalls.resultOf(trial.origin, node, trial.calls++, call));
-    }
+    calls.add(record, () -> function.apply(record.value()));
   }
 
   /** The step of an entry that is due. */

@@ -51,7 +51,7 @@ final class StepRunner {
   boolean attempt(Step step) {
     Retry retry = retries.get(step.stage());
     boolean isRetry = retry != null && retry.identity().equals(step.identity());
-    if (isStopped || task.trialCalls.isAwaited() || (isRetry && isWaiting(step.stage()))) {
+    if (isStopped || (isRetry && isWaiting(step.stage()))) {
       return false;
     }
     retries.remove(step.stage());
@@ -105,9 +105,6 @@ final class StepRunner {
   private boolean onFailure(Step step, Throwable cause, Tries tries) {
     if (CodecFailures.causes(cause).anyMatch(HeldRecord.HeldException.class::isInstance)) {
       return true;
-    }
-    if (CodecFailures.causes(cause).anyMatch(TrialCalls.AwaitedException.class::isInstance)) {
-      return false;
     }
     if (cause instanceof Output.UnknownTopicException unknown) {
       String topic = unknown.getMessage();
@@ -239,7 +236,6 @@ final class StepRunner {
   private static boolean isTemporary(Throwable failure) {
     return failure instanceof Output.UnknownTopicException
         || failure instanceof HeldRecord.HeldException
-        || failure instanceof TrialCalls.AwaitedException
         || CodecFailures.isOutage(failure);
   }
 
@@ -298,7 +294,7 @@ final class StepRunner {
     return own + step.earlierInput().map(input -> ", which comes from " + place(input)).orElse("");
   }
 
-  static String place(Origin record) {
+  private static String place(Origin record) {
     return "offset %s of %s-%s".formatted(record.offset(), record.topic(), record.partition());
   }
 

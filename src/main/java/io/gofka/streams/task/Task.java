@@ -148,14 +148,9 @@ public final class Task {
     return task.id;
   }
 
-  /**
-   * Before the first step. Without a sample, keys that producers have placed aren't compared.
-   *
-   * @param isLenient the task goes on with a {@link Doubt} where it can't tell whether a key is
-   *     split
-   */
-  public void checkKeysBy(KeySample sample, boolean isLenient) {
-    task.meetings.use(sample, stages, isLenient);
+  /** Before the first step. Without a sample, keys that producers have placed aren't compared. */
+  public void checkKeysBy(KeySample sample) {
+    task.meetings.use(sample, stages);
   }
 
   /**
@@ -243,7 +238,7 @@ public final class Task {
    */
   public void onAnswer(TaskEffect.Call call, Object result, Throwable failure, Now now) {
     task.setNow(now);
-    call.caller.onAnswer(result, failure);
+    call.entry.onAnswer(result, failure);
   }
 
   /** Does steps. Returns false when it can do none before the next event, or {@link #wakeAtMs}. */
@@ -382,7 +377,6 @@ public final class Task {
 
   public List<TaskEffect> takeEffects() {
     joins.askForBacklog();
-    task.meetings.tellDoubts();
     allInputs.forEach(Input::tellHeaders);
     if (progress.hasOutputs() && sealedEntries == null && !hasUncommittedWork()) {
       progress.onIdle();
@@ -432,11 +426,9 @@ public final class Task {
         || sealed.offset() != inputs.get(input).offset().offset();
   }
 
-  /** Whether the batch before has been committed, no call is open, and all doubts are told. */
+  /** Whether the batch before has been committed, and no call is open. */
   public boolean canSeal() {
-    return sealedEntries == null
-        && !task.meetings.hasUntoldDoubts()
-        && calling.stream().allMatch(stage -> stage.calls.isEmpty());
+    return sealedEntries == null && calling.stream().allMatch(stage -> stage.calls.isEmpty());
   }
 
   /** It can't be sealed before this time, because a call waits for its next try. */
@@ -542,7 +534,6 @@ public final class Task {
     Optional<String> problem =
         steps
             .problem()
-            .or(() -> task.trialCalls.problem(nowMs))
             .or(
                 () ->
                     calling.stream()

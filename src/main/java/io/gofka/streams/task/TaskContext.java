@@ -35,7 +35,6 @@ final class TaskContext {
   final DropCounts drops = new DropCounts(journal);
   final Output output;
   final MeetingCheck meetings = new MeetingCheck(this);
-  final TrialCalls trialCalls = new TrialCalls(this);
 
   /** By the name of the changelog. */
   final Map<String, BatchedState> states = new LinkedHashMap<>();

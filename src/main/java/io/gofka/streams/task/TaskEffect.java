@@ -39,13 +39,8 @@ public sealed interface TaskEffect {
   /**
    * An input has a header of an application that writes it. The owner notes a new writer before the
    * task seals its next batch, and adds it to the next {@link InputBounds}.
-   *
-   * @param lead of the records that have had headers since the last such effect
    */
-  record HeaderRead(String topic, TimeHeader header, WriterLead lead) implements TaskEffect {}
-
-  /** The task has gone on. The owner stores the doubt before the task seals its next batch. */
-  record Doubted(Doubt doubt) implements TaskEffect {}
+  record HeaderRead(String topic, TimeHeader header) implements TaskEffect {}
 
   /**
    * All results before these times are committed.
@@ -62,19 +57,12 @@ public sealed interface TaskEffect {
 
   /** A call of {@code mapAsync}, to be made within its {@link CallLimits}. */
   final class Call implements TaskEffect {
-    interface Caller {
-      /** On any thread. A function that returns {@code null} drops the record. */
-      Uni<?> call();
-
-      void onAnswer(Object answer, Throwable cause);
-    }
-
     private final Node node;
-    final Caller caller;
+    final CallQueue.Entry entry;
 
-    Call(Node node, Caller caller) {
+    Call(Node node, CallQueue.Entry entry) {
       this.node = node;
-      this.caller = caller;
+      this.entry = entry;
     }
 
     Node node() {
@@ -83,7 +71,7 @@ public sealed interface TaskEffect {
 
     /** Subscribing calls the user's function. Hand the outcome to {@link Task#onAnswer}. */
     public Uni<Object> uni() {
-      return Uni.createFrom().deferred(caller::call);
+      return Uni.createFrom().deferred(entry::call);
     }
   }
 }

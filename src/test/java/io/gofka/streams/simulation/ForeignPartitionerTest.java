@@ -256,15 +256,12 @@ class ForeignPartitionerTest {
           all.mapWithOrigin(
               (origin, value) ->
                   origin.partition() == Partitioner.FOREIGN.of("k0") ? unlessNoise(value) : value);
-      case "calls" ->
-          all.mapAsync(1, value -> Uni.createFrom().item(value))
-              .mapAsync(1, value -> Uni.createFrom().item(unlessNoise(value)));
       default -> withoutNoise(all, "filter").mapAsync(1, value -> Uni.createFrom().item(value));
     };
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"filter", "map", "failure", "origin", "mapAsync", "calls"})
+  @ValueSource(strings = {"filter", "map", "failure", "origin", "mapAsync"})
   void aggregateStopsOnlyIfTheRecordsInAnotherPartitionReachIt(String operator) {
     app.onFailure(FailurePolicy.skip().retries(0));
     List<String> peeked = new ArrayList<>();
@@ -306,22 +303,6 @@ class ForeignPartitionerTest {
     assertEquals(List.of(), scene.output);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"filter", "calls"})
-  void keysOfDroppedRecordsSayNothingAboutThePartitionerOfAJoinedTopic(String operator) {
-    join(withoutNoise(app.stream(IN), operator), app.table(ROWS));
-    write(ROWS, Partitioner.USUAL, 0, KEYS);
-    for (int number = 0; number < KEYS; number++) {
-      String key = "k" + number;
-      scene.append(IN.record(key, "noise").partition(Partitioner.FOREIGN.of(key)));
-    }
-    write(IN, Partitioner.USUAL, KEYS, KEYS + 1);
-    startThree(app);
-
-    scene.assertRuns();
-    assertEquals(List.of("missed"), scene.output);
-  }
-
   @Test
   void joinDoesNotMissAPartnerThatIsFilteredOut() {
     join(
@@ -338,11 +319,13 @@ class ForeignPartitionerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"join", "process"})
+  @ValueSource(strings = {"mapAsync", "join", "process"})
   void recordsThatOnlyTheirOwnTaskCanDropStopAnAggregateUntilTheTopicsAreTrusted(String operator) {
     KeyedStream<String, String> all = app.stream(IN);
     KeyedStream<String, String> kept =
         switch (operator) {
+          case "mapAsync" ->
+              withoutNoise(all.mapAsync(1, value -> Uni.createFrom().item(value)), "filter");
           case "join" -> all.leftJoin(app.table(ROWS), (value, row) -> unlessNoise(value));
           default ->
               all.process(

@@ -96,11 +96,9 @@ final class Scene {
 
   /** The record has to name its partition. No time passes. */
   void append(NewRecord record) {
-    append(RecordToSend.of(record).encode(SimulatedCluster.timestampMs(world.nowMicros())));
-  }
-
-  void append(EncodedRecord record) {
-    cluster.logOf(record).append(record, null);
+    EncodedRecord encoded =
+        RecordToSend.of(record).encode(SimulatedCluster.timestampMs(world.nowMicros()));
+    cluster.logOf(encoded).append(encoded, null);
   }
 
   void send(NewRecord record) {

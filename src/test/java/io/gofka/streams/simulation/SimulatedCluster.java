@@ -94,10 +94,6 @@ final class SimulatedCluster {
     forbidden.add(topic);
   }
 
-  void allow(String topic) {
-    forbidden.remove(topic);
-  }
-
   /** What this application gets for a request that names these topics; empty if it is allowed. */
   Optional<GofkaException> denial(Collection<String> names) {
     return names.stream()

@@ -121,7 +121,10 @@ public final class OffsetResets {
         .find(List.of(ranges))
         .map(
             found ->
-                found.timesMs().values().stream().filter(ms -> ms >= 0).min(Long::compare).map(Instant::ofEpochMilli));
+                found.timesMs().values().stream()
+                    .filter(ms -> ms >= 0)
+                    .min(Long::compare)
+                    .map(Instant::ofEpochMilli));
   }
 
   private PlannedReset reset(

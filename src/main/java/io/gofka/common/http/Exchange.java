@@ -124,7 +124,7 @@ final class Exchange {
   }
 
   private void connectByJdk(Route route) {
-    JdkRequest open = new JdkRequest(request, route, jdk.tls(), limits);
+    JdkRequest open = new JdkRequest(request, route, jdk.tls(), jdk.use() == JdkUse.ALWAYS, limits);
     status.future().onComplete(done -> open.close());
     onLoop(open.connect())
         .onComplete(

@@ -13,10 +13,12 @@ import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.URI;
+import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 
 /**
  * One request by the JDK's {@link HttpURLConnection}, which knows SOCKS 4, Digest, NTLM and
@@ -31,15 +33,24 @@ final class JdkRequest {
   private final IssuerRequest request;
   private final Route route;
   private final Optional<FileTls> tls;
+  private final boolean usesDefaults;
   private final IssuerHttp.Limits limits;
   private final CompletableFuture<Void> connected = new CompletableFuture<>();
   private final CompletableFuture<Boolean> maySend = new CompletableFuture<>();
   private final CompletableFuture<Response> response = new CompletableFuture<>();
 
   /**
-   * @param tls empty for the defaults of {@link HttpsURLConnection}
+   * @param tls empty for the JVM's trust store
+   * @param usesDefaults whether a program's defaults in {@link HttpsURLConnection} apply, which may
+   *     trust any certificate
    */
-  JdkRequest(IssuerRequest request, Route route, Optional<FileTls> tls, IssuerHttp.Limits limits) {
+  JdkRequest(
+      IssuerRequest request,
+      Route route,
+      Optional<FileTls> tls,
+      boolean usesDefaults,
+      IssuerHttp.Limits limits) {
+    this.usesDefaults = usesDefaults;
     this.request = request;
     this.route = route;
     this.tls = tls;
@@ -77,15 +88,19 @@ final class JdkRequest {
       } finally {
         http.disconnect();
       }
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | NoSuchAlgorithmException | RuntimeException failure) {
       connected.completeExceptionally(failure);
       response.completeExceptionally(failure);
     }
   }
 
-  private HttpURLConnection open() throws IOException {
+  private HttpURLConnection open() throws IOException, NoSuchAlgorithmException {
     Proxy proxy = route.proxy().map(JdkRequest::toJdk).orElse(Proxy.NO_PROXY);
     var http = (HttpURLConnection) URI.create(request.url()).toURL().openConnection(proxy);
+    if (http instanceof HttpsURLConnection https && !usesDefaults) {
+      https.setSSLSocketFactory(SSLContext.getDefault().getSocketFactory());
+      https.setHostnameVerifier((host, session) -> false); // Asked only after a mismatch.
+    }
     if (http instanceof HttpsURLConnection https && tls.isPresent()) {
       https.setSSLSocketFactory(tls.get().latest().context().getSocketFactory());
     }

@@ -111,7 +111,8 @@ record RestProxyRoutes(
     HttpServerRequest request = context.request();
     String languages = request.getHeader(HttpHeaders.ACCEPT_LANGUAGE);
     return !request.headers().contains(HttpHeaders.ORIGIN)
-        && (languages == null || (languages.equals("*") && request.method().equals(HttpMethod.POST)))
+        && (languages == null
+            || (languages.equals("*") && request.method().equals(HttpMethod.POST)))
         && Stream.of(PATH + "/", prefix + PATH + "/")
             .anyMatch(
                 root ->

@@ -180,15 +180,21 @@ class JdkRequestTest {
   @Test
   void propertyBringsTheDefaultsOfHttpsUrlConnectionBack() {
     String otherHost = "https://" + closed.replace("127.0.0.1", "127.0.0.2");
+    var trusted = tls;
     tls = Optional.empty();
     HttpsURLConnection.setDefaultSSLSocketFactory(TRUST.current().context().getSocketFactory());
     HttpsURLConnection.setDefaultHostnameVerifier((host, session) -> host.equals("127.0.0.2"));
+    setAuthenticator();
+    failure("https://" + closed);
+    tls = trusted;
+    failure(otherHost);
+    assertEquals(List.of(), received);
+    tls = Optional.empty();
     selected = Proxy.NO_PROXY;
     assertEquals(IssuerFailure.Kind.TLS_REFUSED, failure(TestHttpServer.url(server)).kind());
 
     properties.setProperty("gofka.token.jdk.http", "true");
     assertEquals(200, post(TestHttpServer.url(server)).status());
-    setAuthenticator();
     selected = new Proxy(Proxy.Type.HTTP, loopback(proxy.port()));
     assertEquals(200, post(otherHost).status());
 

@@ -3,13 +3,13 @@ package io.gofka.client.admin;
 import io.gofka.client.admin.TransactionCalls.AtCoordinator;
 import io.gofka.client.admin.TransactionCalls.InPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.internals.Contexts;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /** Names the transactions that hold records back. Confined to the client's event loop. */
 public final class HoldingTransactionReader {
@@ -44,7 +44,7 @@ public final class HoldingTransactionReader {
   }
 
   private static <T> Future<List<T>> orNone(Future<List<T>> answer) {
-    return answer.timeout(MAX_WAIT_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
+    return Contexts.timeout(answer, MAX_WAIT_MS).otherwise(List.of());
   }
 
   private static Map<TopicPartition, InPartition> oldest(

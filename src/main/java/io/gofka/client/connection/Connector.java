@@ -140,23 +140,50 @@ final class Connector {
    * connection. They are asked again at once: in version 3, and then in version 0.
    */
   private Future<KafkaConnection> greet(HostPort address, short version) {
-    short lower = version > USUAL_GREETING_VERSION ? USUAL_GREETING_VERSION : 0;
     return begin(address, version)
         .recover(
             cause ->
                 version > 0
                         && cause instanceof ClientException failure
                         && failure.isGreetingDropped()
-                    ? greet(address, lower).onSuccess(opened -> onGreetedIn(lower, opened))
+                    ? greetBelow(address, version)
                     : Future.failedFuture(cause));
+  }
+
+  private Future<KafkaConnection> greetBelow(HostPort address, short dropped) {
+    if (dropped > USUAL_GREETING_VERSION) {
+      return greet(address, USUAL_GREETING_VERSION)
+          .onSuccess(opened -> onGreetedIn(USUAL_GREETING_VERSION, opened));
+    }
+    return begin(address, (short) 0).compose(plain -> withFeatures(address, plain));
+  }
+
+  /**
+   * Version 0 tells no features. A node that offers version 3 may have dropped it only because the
+   * node was starting, so it is asked once more.
+   */
+  private Future<KafkaConnection> withFeatures(HostPort address, KafkaConnection plain) {
+    if (onGreetedIn((short) 0, plain) < USUAL_GREETING_VERSION) {
+      return Future.succeededFuture(plain);
+    }
+    return begin(address, USUAL_GREETING_VERSION)
+        .onSuccess(
+            opened -> {
+              onGreetedIn(USUAL_GREETING_VERSION, opened);
+              plain.close();
+            })
+        .otherwise(plain);
   }
 
   /**
    * Later connections begin with the version that the node offers, not with the version that was
    * answered: a broker that has dropped a connection by chance must not lose its newer versions.
+   *
+   * @return the version with which later connections begin
    */
-  private void onGreetedIn(short version, KafkaConnection opened) {
+  private short onGreetedIn(short version, KafkaConnection opened) {
     greetingVersion = (short) Math.min(greetingVersion, opened.limitApiVersions(version));
+    return greetingVersion;
   }
 
   private Future<KafkaConnection> begin(HostPort address, short version) {

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** What has become of each record of a request, in a few bytes for a record. */
@@ -98,13 +99,10 @@ final class ProxyOutcomes {
    * @throws Refused if no record was written, or if sending the request again may help
    */
   JsonObject summary() {
-    int[] failed = IntStream.range(0, known).filter(index -> partitions[index] < 0).toArray();
+    int[] failed = failed();
     for (int index : failed) {
       if (failed.length == known || -partitions[index] != ProxyCodes.KAFKA_ERROR) {
-        throw ProxyCodes.refusal(
-            -partitions[index],
-            "%s of %s records have an error. records[%s]: %s"
-                .formatted(failed.length, known, index, message(index, MAX_SUMMARY_MESSAGE_CHARS)));
+        throw ProxyCodes.refusal(-partitions[index], errors(failed.length, index));
       }
     }
     IntStream lastWritten =
@@ -113,6 +111,21 @@ final class ProxyOutcomes {
         IntStream.concat(IntStream.of(failed).limit(MAX_SUMMARY_ERRORS), lastWritten)
             .mapToObj(index -> entry(index, MAX_SUMMARY_MESSAGE_CHARS))
             .toList());
+  }
+
+  /** How many records have an error, and the first error; empty if all records were written. */
+  Optional<String> errors() {
+    int[] failed = failed();
+    return failed.length == 0 ? Optional.empty() : Optional.of(errors(failed.length, failed[0]));
+  }
+
+  private String errors(int count, int example) {
+    return "%s of %s records have an error. records[%s]: %s"
+        .formatted(count, known, example, message(example, MAX_SUMMARY_MESSAGE_CHARS));
+  }
+
+  private int[] failed() {
+    return IntStream.range(0, known).filter(index -> partitions[index] < 0).toArray();
   }
 
   private static JsonObject answer(List<JsonObject> entries) {

@@ -5,6 +5,9 @@ import io.gofka.client.Gofka;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
+import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
+import io.gofka.common.WarningInterval;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.admission.Claim;
 import io.gofka.dashboard.admission.RequestKind;
@@ -22,13 +25,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.slf4j.Logger;
 
 /**
  * Sends the records of a request as its caller. A refused request has sent nothing; otherwise each
  * record has its own outcome. Confined to the loop of the HTTP server.
  */
 public final class ProxyProducer {
+  private static final Logger LOG = Loggers.of(ProxyProducer.class);
   private static final long WAIT_MS = 30_000;
+  private static final long WARNING_INTERVAL_MS = 60_000;
 
   /** While the client has the record. */
   private static final int BYTES_OF_SENT_RECORD = 500;
@@ -59,6 +65,7 @@ public final class ProxyProducer {
   private final ProxySettings settings;
   private final Function<Caller, Future<Gofka>> clients;
   private final WriteChecks checks;
+  private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
   public ProxyProducer(
       DashboardContext context, ProxySettings settings, Function<Caller, Future<Gofka>> clients) {
@@ -102,7 +109,20 @@ public final class ProxyProducer {
                 clients
                     .apply(request.caller())
                     .compose(client -> sendAll(client, request, content, claim)))
-        .map(outcomes -> request.wantsSummary() ? outcomes.summary() : outcomes.answer());
+        .map(outcomes -> request.wantsSummary() ? summary(request, outcomes) : outcomes.answer());
+  }
+
+  /** After status 200, Fluent Bit shows no error, so only the node can tell of refused records. */
+  private JsonObject summary(Request request, ProxyOutcomes outcomes) {
+    JsonObject summary = outcomes.summary();
+    Optional<String> errors = outcomes.errors();
+    if (errors.isPresent() && warningInterval.tryBegin(Clock.SYSTEM.nowMs())) {
+      LOG.warn(
+          "Fluent Bit will not send refused records again. In its chunk for {}, {}",
+          request.topic(),
+          errors.get());
+    }
+    return summary;
   }
 
   private ProxyBody body(Request request) {

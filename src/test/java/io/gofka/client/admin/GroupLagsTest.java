@@ -67,6 +67,19 @@ class GroupLagsTest {
             8_000));
   }
 
+  @Test
+  void recordFromBeforeKafka010HasNoAge() {
+    Range range = new Range(FIRST, 10, 15);
+    GroupLag lag =
+        GroupLags.of(
+            Map.of(FIRST, 10L),
+            Map.of(FIRST, range),
+            new Found(Map.of(range, -1L), Set.of()),
+            8_000);
+    assertEquals(5, lag.records());
+    assertEquals(Duration.ZERO, lag.time());
+  }
+
   /** Such as the end of a transaction. */
   @Test
   void whatHoldsNoRecordIsNoLag() {

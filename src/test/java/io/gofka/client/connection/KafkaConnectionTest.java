@@ -39,6 +39,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -178,7 +179,7 @@ class KafkaConnectionTest {
     "true, 4, 4, 5 3 3 4 4",
     "true, 2, 2, 5 3 0 0 2 2",
     "true, 3, 5, 5 3 3 5 3 3",
-    "false, 0, 5, 5 3 0 0 5 3 0 0"
+    "false, 0, 5, 5 3 0 3 0 5 3 0 3 0"
   })
   void nodeThatDropsUnknownVersionsIsAskedInLowerVersions(
       boolean resets, int known, int offered, String versions) throws Exception {
@@ -191,6 +192,14 @@ class KafkaConnectionTest {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     ScriptedNode node = dropping(asked -> isFirst.getAndSet(false), true, 5);
     assertEquals("5 3 3 5 5", versionsOfTwoConnections(node));
+  }
+
+  /** Without the features, a producer would choose the older protocol for transactions. */
+  @Test
+  void brokerThatDropsTwoConnectionsWhileItStartsTellsItsFeatures() throws Exception {
+    AtomicInteger drops = new AtomicInteger(2);
+    ScriptedNode node = dropping(asked -> drops.getAndDecrement() > 0, true, 5);
+    assertEquals("5 3 0 3 3 5 5", versionsOfTwoConnections(node));
   }
 
   @Test

@@ -9,11 +9,13 @@ import io.gofka.dashboard.admission.Claims;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.node.TestVertx;
 import io.gofka.support.Hang;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Timer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
+import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,15 @@ class ProxySendingTest {
   private static final int PART = ProxySending.RECORDS_OF_PART;
 
   private final Vertx vertx = TestVertx.forTest();
+
+  @Test
+  void unknownFailureMakesFluentBitSendTheChunkAgain() {
+    var outcomes = new ProxyOutcomes(2);
+    outcomes.add(Future.succeededFuture(new SentRecord("logs", 0, 7, Instant.EPOCH)));
+    outcomes.add(Future.failedFuture(new NullPointerException()));
+
+    assertEquals(50003, ProxyCodes.of(assertThrows(Refused.class, outcomes::summary)));
+  }
 
   @Test
   void afterTheLimitNoPartIsBegunAndTheMemoryIsHeldUntilTheSentPartIsDone() throws Exception {

@@ -3,7 +3,12 @@ package io.gofka.dashboard.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.admission.RawConnection;
+import io.gofka.dashboard.proxy.ProxyProducer;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
@@ -334,6 +339,16 @@ class RestProxyRoutesTest {
     assertEquals(2, stored("named", 0).size());
   }
 
+  /** A browser sends no Origin with a GET, so a foreign page could try passwords. */
+  @Test
+  void pageThatHidesItsLanguageMayNotUseAForeignHostName() throws IOException {
+    try (var connection = new RawConnection(node.page().getPort())) {
+      String head = "GET %s/topics HTTP/1.1\r\nHost: other.example\r\nAccept-Language: *\r\n\r\n";
+      var answer = connection.write(head.formatted(RestProxyRoutes.PATH)).answer();
+      assertTrue(answer.body().contains("http.hosts"), answer.body());
+    }
+  }
+
   private static String records(IntStream numbers, String value) {
     return numbers
         .mapToObj(("{'value':" + value + "}")::formatted)
@@ -376,5 +391,25 @@ class RestProxyRoutesTest {
         written.body());
     assertTrue(refused.body().contains("200 of 200 records have an error"), refused.body());
     assertEquals(200, stored("lines", 0).size());
+  }
+
+  /** An error status would make Fluent Bit store the other records again and again. */
+  @Test
+  void nodeWarnsOfRecordsThatFluentBitWillNotSendAgain() throws IOException {
+    create("short", "'max.message.bytes':'1000'");
+    String large = "{'value':" + new Random(1).ints(1_000).boxed().toList() + "}";
+    String body = "{'records':[{'value':1}," + large + "," + large + "]}";
+    Logger logger = (Logger) Loggers.of(ProxyProducer.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+
+    String path = RestProxyRoutes.PATH + "/topics/short/partitions/0";
+    assertEquals(200, ask(path, body, "Host: localhost", "User-Agent: Fluent-Bit").status());
+
+    logger.detachAppender(log);
+    assertEquals(List.of("null 1"), stored("short", 0));
+    String warning = log.list.get(0).getFormattedMessage();
+    assertTrue(warning.contains("for short, 2 of 3 records have an error. records[1]: "), warning);
   }
 }

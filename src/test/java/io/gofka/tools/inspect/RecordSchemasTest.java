@@ -227,6 +227,22 @@ class RecordSchemasTest {
   }
 
   @Test
+  void dataThatDoesNotFitTheSchemaSaysNothingAboutLaterNumbers() {
+    int id = stored.add("R", AVRO, EMPTY_RECORDS);
+
+    read(null, WireFormat.write(id, new byte[] {2, 0, 0, 7}));
+
+    assertEquals("schema 1, ambiguous", label(WireFormat.write(id, new byte[] {2, 0, 0})));
+  }
+
+  @Test
+  void stringWithHalfOfASurrogatePairIsExportedAsItsBytes() throws IOException {
+    byte[] data = WireFormat.write(stored.add("orders-value", JSON, "{}"), utf8("\"a\\ud83d\""));
+
+    assertArrayEquals(data, read(null, data).restorable().value());
+  }
+
+  @Test
   void eightBytesWithASchemaOfTheirSubjectHaveAReasonToo() {
     int order = stored.add("orders-value", AVRO, ORDER);
     int broken = stored.add("orders-value", AVRO, "\"strng\"");

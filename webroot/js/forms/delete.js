@@ -25,7 +25,7 @@ export function open({ topic = '' }) {
     if (name === asked) return;
     asked = name;
     what = undefined;
-    if (name) call('topic', { topic: name }).then(found => { if (name === asked && (topic || found.tiered)) { what = found; draw(); } }, () => {});
+    if (name) call('topic', { topic: name }).then(found => { if (name === asked && (topic || found.tiered || found.protected)) { what = found; draw(); } }, () => {});
   };
   const draw = openForm({
     title: topic ? `Delete ${topic}` : 'Delete a topic',
@@ -33,6 +33,7 @@ export function open({ topic = '' }) {
     say({ typed }) {
       const name = topic || typed;
       lookUp(name);
+      if (what?.protected) return { go: `Delete ${name}`, hard: true, bad: `${name} is protected. To delete it, first run: ${shellCommand`gofka topics unprotect ${name}`}` };
       const readers = what?.readerCount;
       return {
         go: name ? `Delete ${name}` : 'Delete topic',

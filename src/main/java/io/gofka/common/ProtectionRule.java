@@ -1,5 +1,6 @@
 package io.gofka.common;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,14 @@ public final class ProtectionRule {
     return excluded.map(Names::pattern).filter(it -> !it.isEmpty());
   }
 
+  /** The values of the {@link #SETTINGS} that are set. */
+  public Map<String, String> settings() {
+    Map<String, String> values = new HashMap<>();
+    pattern().ifPresent(it -> values.put(PROTECTED_PATTERN, it));
+    liftingPattern().ifPresent(it -> values.put(UNPROTECTED_PATTERN, it));
+    return values;
+  }
+
   /** The rule as it would be if no protection were lifted. */
   public ProtectionRule withoutExceptions() {
     return new ProtectionRule(included, Optional.empty());
@@ -85,7 +94,7 @@ public final class ProtectionRule {
 
   /** The message that refuses a change of a topic, with the way out. */
   public String refusal(String topic, String how) {
-    String lifting = excluded.map(it -> it.pattern() + "|").orElse("") + topic.replace(".", "[.]");
+    String lifting = excluded.map(it -> it.pattern() + "|").orElse("") + PatternNames.exact(topic);
     return "Topic '%s' is protected by %s=%s: %s. %s%s"
         .formatted(
             topic,

@@ -29,7 +29,8 @@ final class LossWarnings {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Don't wait ten seconds on a terminal before a change that deletes records.")
+      description =
+          "Don't wait ten seconds on a terminal before a change that deletes records or ends a protection.")
   private boolean yes;
 
   BooleanSupplier isWatched = StandardStreams::isWatched;

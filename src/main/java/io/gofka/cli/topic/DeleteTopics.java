@@ -30,7 +30,7 @@ final class DeleteTopics implements Callable<Integer> {
         kafka -> {
           List<Plan> plans = new ArrayList<>();
           for (String name : names) {
-            TopicLookup.findToDelete(connection, kafka, name);
+            TopicLookup.findExisting(connection, kafka, name);
             Plan deletion = connection.await(kafka.admin().planDeleteTopic(name));
             plans.add(TieredDeletion.of(Tools.of(kafka), name, deletion));
           }

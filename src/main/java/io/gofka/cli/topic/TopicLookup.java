@@ -39,7 +39,7 @@ public final class TopicLookup {
   }
 
   /** The same for a topic that nobody wants to create. */
-  static void findToDelete(ClientConnection connection, Gofka kafka, String name) {
+  static void findExisting(ClientConnection connection, Gofka kafka, String name) {
     if (findIfExists(connection, kafka, name).isEmpty()) {
       throw refused(missingToDelete(name, names(connection, kafka)));
     }

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class TopicReport {
   private static final String UNKNOWN = "?";
   private static final String HEALTHY = "ok";
+  private static final String PROTECTED = ", protected";
 
   /** Users who may not describe the cluster never get a size. */
   private static final String NO_SIZE = "-";
@@ -33,8 +34,13 @@ final class TopicReport {
    *
    * @param first of the oldest record
    * @param end of the next record
+   * @param isProtected empty if that is unknown
    */
-  record Detailed(TopicDescription topic, Map<Integer, Long> first, Map<Integer, Long> end) {
+  record Detailed(
+      TopicDescription topic,
+      Map<Integer, Long> first,
+      Map<Integer, Long> end,
+      Optional<Boolean> isProtected) {
     private Optional<Long> records(Partition partition) {
       return endOf(partition).flatMap(to -> firstOf(partition).map(from -> to - from));
     }
@@ -71,6 +77,7 @@ final class TopicReport {
       Set<TopicPartition> unreached,
       Map<TopicPartition, List<Integer>> moving,
       ApplicationTopics applications,
+      Set<String> protectedTopics,
       PrintWriter out) {
     TextTable table =
         new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "OFFSETS", "SIZE", "STATE")
@@ -89,7 +96,7 @@ final class TopicReport {
           replicas(topic),
           number(totalRecords(topic, records)),
           size(totalBytes(topic), totalRecords(topic, records)),
-          state);
+          state + (protectedTopics.contains(topic.name()) ? PROTECTED : ""));
     }
     table.print(out);
     folded.forEach(
@@ -105,12 +112,13 @@ final class TopicReport {
 
     OptionalLong bytes = totalBytes(topic);
     out.println(
-        "%s: %s, %s%s"
+        "%s: %s, %s%s%s"
             .formatted(
                 topic.name(),
                 Counts.of(topic.partitions().size(), "partition"),
                 detailed.total(),
-                bytes.isPresent() ? ", " + Bytes.text(bytes.getAsLong()) : ""));
+                bytes.isPresent() ? ", " + Bytes.text(bytes.getAsLong()) : "",
+                detailed.isProtected().orElse(false) ? PROTECTED : ""));
     out.println();
     TextTable table =
         new TextTable(
@@ -234,7 +242,7 @@ final class TopicReport {
   }
 
   static JsonObject jsonDetailed(Detailed detailed) {
-    JsonObject json = json(detailed.topic());
+    JsonObject json = json(detailed.topic()).put("protected", detailed.isProtected().orElse(null));
     List<Partition> partitions = detailed.topic().partitions();
     for (int i = 0; i < partitions.size(); i++) {
       json.getJsonArray("partitions")

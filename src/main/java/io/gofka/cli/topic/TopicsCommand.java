@@ -48,6 +48,8 @@ import picocli.CommandLine.Spec;
       CopyTopic.class,
       AddPartitions.class,
       SetReplicas.class,
+      ChangeProtection.Protect.class,
+      ChangeProtection.Unprotect.class,
       DeleteTopics.class,
       HelpCommand.class
     })
@@ -126,10 +128,13 @@ public final class TopicsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
+            ShownProtection protection =
+                onlyNames && !connection.json()
+                    ? ShownProtection.UNKNOWN
+                    : ShownProtection.ask(kafka);
+            List<TopicDescription> every = connection.await(kafka.admin().topics());
             List<TopicDescription> listed =
-                connection.await(kafka.admin().topics()).stream()
-                    .filter(topic -> internal || !topic.internal())
-                    .toList();
+                every.stream().filter(topic -> internal || !topic.internal()).toList();
             Measured measured =
                 onlyNames && !connection.json()
                     ? new Measured(listed, new Partial<>(NO_RANGES, List.of()))
@@ -137,7 +142,16 @@ public final class TopicsCommand implements Callable<Integer> {
             List<TopicDescription> topics = measured.topics();
             Partial<OffsetRanges> ranges = measured.ranges();
             Map<TopicPartition, Long> records = records(connection.known(ranges));
-            var listing = new Listing<>("topics", topics, it -> TopicReport.json(it, records));
+            Optional<Set<String>> guarded = protection.among(connection, every);
+            var listing =
+                new Listing<>(
+                    "topics",
+                    topics,
+                    it ->
+                        TopicReport.json(it, records)
+                            .put(
+                                "protected",
+                                guarded.map(all -> all.contains(it.name())).orElse(null)));
             return onlyNames
                 ? listing.printNames(connection, topic -> Stream.of(topic.name()))
                 : listing.printTable(
@@ -149,6 +163,7 @@ public final class TopicsCommand implements Callable<Integer> {
                             ranges.unknownPartitions(),
                             moving(kafka, all),
                             applications(kafka, all),
+                            guarded.orElse(Set.of()),
                             out),
                     "There are no topics yet. Create one: "
                         + ProgramFile.command().followedBy("topics create NAME"));
@@ -220,18 +235,29 @@ public final class TopicsCommand implements Callable<Integer> {
       ClientConnection connection, List<String> names, Set<String> commands) {
     return connection.use(
         kafka -> {
+          ShownProtection protection = ShownProtection.ask(kafka);
           List<TopicReport.Detailed> topics =
-              names.stream().map(name -> detailed(connection, kafka, name, commands)).toList();
+              names.stream()
+                  .map(name -> detailed(connection, kafka, name, commands, protection))
+                  .toList();
           return new Listing<>("topics", topics, TopicReport::jsonDetailed)
               .printEach(connection, TopicReport::print);
         });
   }
 
   private static TopicReport.Detailed detailed(
-      ClientConnection connection, Gofka kafka, String name, Set<String> commands) {
+      ClientConnection connection,
+      Gofka kafka,
+      String name,
+      Set<String> commands,
+      ShownProtection protection) {
     TopicDescription topic = TopicLookup.find(connection, kafka, name, commands);
     OffsetRanges ranges = connection.awaitKnown(Tools.of(kafka).topics().ranges(List.of(topic)));
-    return new TopicReport.Detailed(topic, byNumber(ranges.starts()), byNumber(ranges.ends()));
+    return new TopicReport.Detailed(
+        topic,
+        byNumber(ranges.starts()),
+        byNumber(ranges.ends()),
+        protection.of(connection, Tools.of(kafka), name));
   }
 
   private static Map<Integer, Long> byNumber(Map<TopicPartition, Long> offsets) {

@@ -34,6 +34,8 @@ import java.util.TreeMap;
 public final class ResourceSettings {
   private static final byte SET = 0;
   private static final byte DELETE = 1;
+  private static final byte APPEND = 2;
+  private static final byte SUBTRACT = 3;
   private static final int WITH_DOCUMENTATION = 3;
 
   private final AdminCalls calls;
@@ -213,6 +215,19 @@ public final class ResourceSettings {
   public Future<Void> alter(
       ConfigResource of, Map<String, String> set, Collection<String> removed) {
     return change(NamedResource.of(of), set, removed, false);
+  }
+
+  /** Adds items to settings and removes items, in one request (KIP-339). */
+  public Future<Void> editLists(
+      ConfigResource of, Map<String, List<String>> appended, Map<String, List<String>> subtracted) {
+    List<AlterableConfig> changes = new ArrayList<>();
+    appended.forEach((name, items) -> changes.add(edit(name, items).configOperation(APPEND)));
+    subtracted.forEach((name, items) -> changes.add(edit(name, items).configOperation(SUBTRACT)));
+    return send(NamedResource.of(of), changes, false);
+  }
+
+  private static AlterableConfig edit(String name, List<String> items) {
+    return new AlterableConfig().name(name).value(String.join(",", items));
   }
 
   /** Fails as {@link #alter} would, and changes nothing. */

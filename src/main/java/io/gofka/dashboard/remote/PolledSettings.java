@@ -6,6 +6,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.dashboard.cluster.Gap;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.tools.loss.ProtectedTopics;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.pcollections.PSet;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/** The overrides of topics, and the defaults as the brokers tell them. */
+/** The overrides of topics, their protection, and the defaults as the brokers tell them. */
 final class PolledSettings {
   /** The answer has about 2 kB for each topic. */
   private static final int TOPICS_PER_SECOND = 250;
@@ -36,6 +37,7 @@ final class PolledSettings {
 
   private final Source source;
   private final Poll poll;
+  private final Poll protectionPoll;
   private final Map<UUID, Reading> readings = new HashMap<>();
   private PSortedMap<ConfigResource, PMap<String, String>> overrides = TreePMap.empty();
   private Map<String, String> defaults = Map.of();
@@ -46,6 +48,7 @@ final class PolledSettings {
   PolledSettings(Source source) {
     this.source = source;
     this.poll = new Poll(source.clock(), UNKNOWN);
+    this.protectionPoll = new Poll(source.clock(), "The protection of topics is unknown.");
   }
 
   void onTopics(PMap<UUID, TopicImage> next) {
@@ -68,6 +71,7 @@ final class PolledSettings {
     known = HashTreePSet.empty();
     missing = findMissing();
     poll.forget();
+    protectionPoll.forget();
   }
 
   /** Reads all topics again. */
@@ -75,13 +79,28 @@ final class PolledSettings {
     long nowMs = source.clock().nowMs();
     readings.replaceAll((id, last) -> new Reading(last.error(), Math.min(last.dueMs(), nowMs)));
     poll.hurry();
+    protectionPoll.hurry();
   }
 
   /**
    * @param open the topics whose pages are open; they are read first, and more often
    */
   Future<Void> poll(Set<String> open) {
+    protectionPoll.every(open.isEmpty() ? Poll.SLOW_MS : Poll.QUICK_MS, this::readProtection);
     return poll.every(1_000, () -> read(due(open)));
+  }
+
+  /** Without an answer, the page offers every deletion, and the cluster decides. */
+  private Future<?> readProtection() {
+    return source
+        .ask(ProtectedTopics::rule)
+        .onSuccess(
+            rule ->
+                overrides =
+                    rule.pattern().isEmpty()
+                        ? overrides.minus(ConfigResource.ALL_BROKERS)
+                        : overrides.plus(
+                            ConfigResource.ALL_BROKERS, HashTreePMap.from(rule.settings())));
   }
 
   private List<TopicImage> due(Set<String> open) {

@@ -2,6 +2,7 @@ package io.gofka.platform.config;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProtectionRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -104,7 +105,12 @@ public final class ConfigAlterations {
       case DELETE -> overrides.remove(name);
       case APPEND, SUBTRACT -> {
         ConfigKey<?> key = listed(resource, keys, operation);
-        overrides.put(name, mergedList(key, overrides.get(name), operation, broker));
+        if (ProtectionRule.SETTINGS.contains(name)) {
+          overrides.compute(
+              name, (same, old) -> TopicPolicyKeys.edited(old, operation).orElse(null));
+        } else {
+          overrides.put(name, mergedList(key, overrides.get(name), operation, broker));
+        }
       }
     }
   }

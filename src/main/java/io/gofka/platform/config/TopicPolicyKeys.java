@@ -1,7 +1,11 @@
 package io.gofka.platform.config;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.PatternNames;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The settings with which a cluster restricts its topics. A rule without a value is off. */
@@ -64,6 +68,36 @@ public final class TopicPolicyKeys {
                     file.text(key.name()).orElseThrow(),
                     "set for the running cluster, with 'gofka configs set broker all', and not in a file"))
         .toList();
+  }
+
+  /**
+   * A pattern of the protection after APPEND or SUBTRACT, whose items are names of topics.
+   *
+   * @param before null if the pattern isn't set
+   * @return empty if nothing is left of the pattern
+   * @throws ApiException INVALID_CONFIG for an item that is no name
+   */
+  static Optional<String> edited(String before, ConfigOp operation) {
+    String pattern = before == null ? "" : before.trim();
+    NamePattern old = new NamePattern(pattern, "topics");
+    List<String> topics = ConfigAlterations.items(operation.value().orElseThrow());
+    for (String topic : new LinkedHashSet<>(topics)) {
+      if (!topic.matches("[\\w.-]{1,249}")) {
+        throw new ApiException(
+            ErrorCode.INVALID_CONFIG,
+            "%s of %s takes names of topics, not patterns"
+                .formatted(operation.type(), operation.name()));
+      }
+      if (pattern.length() > NamePattern.MAX_LENGTH) {
+        break; // The check of the value refuses it.
+      }
+      if (operation.type() == ConfigOp.Type.SUBTRACT) {
+        pattern = PatternNames.without(pattern, topic);
+      } else if (!old.matches(topic)) {
+        pattern = PatternNames.with(pattern, topic);
+      }
+    }
+    return Optional.of(pattern).filter(it -> !it.isEmpty());
   }
 
   private static ConfigKey<Long> bound(String name, String documentation) {

@@ -36,6 +36,12 @@ public final class SettingsAdmin {
     return cluster.loop().uni(() -> parts.settings().alter(of, set, removed));
   }
 
+  /** As {@link ResourceSettings#editLists}. */
+  public Uni<Void> editLists(
+      ConfigResource of, Map<String, List<String>> appended, Map<String, List<String>> subtracted) {
+    return cluster.loop().uni(() -> parts.settings().editLists(of, appended, subtracted));
+  }
+
   /** Fails as {@link #alter} would, and changes nothing. */
   public Uni<Void> validate(
       ConfigResource of, Map<String, String> set, Collection<String> removed) {

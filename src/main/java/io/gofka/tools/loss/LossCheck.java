@@ -6,6 +6,7 @@ import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.value.NamedResource;
 import io.gofka.common.Counts;
+import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
@@ -54,7 +55,32 @@ public final class LossCheck {
    * @param set the values as Kafka takes them
    */
   public Uni<Losses> ofSettings(ConfigResource of, Map<String, String> set, Set<String> removed) {
-    var change = new ValueChanges(NamedResource.of(of), set, removed);
+    Uni<Losses> records = ofRecords(new ValueChanges(NamedResource.of(of), set, removed));
+    if (!NamedResource.of(of).equals(NamedResource.ALL_BROKERS)
+        || ProtectionRule.SETTINGS.stream()
+            .noneMatch(name -> set.containsKey(name) || removed.contains(name))) {
+      return records;
+    }
+    Uni<Losses> protection =
+        limited(ProtectedTopics.unprotectedBy(tools, set, removed))
+            .map(topics -> new Losses(List.of(), topics, Optional.empty()))
+            .onFailure()
+            .recoverWithItem(
+                cause ->
+                    new Losses(
+                        List.of(),
+                        Optional.of(
+                            "Which topics lose their protection can't be checked: "
+                                + cause.getMessage())));
+    return Uni.combine()
+        .all()
+        .unis(records, protection)
+        .with(
+            (lost, ended) ->
+                new Losses(lost.each(), ended.unprotected(), ended.gap().or(lost::gap)));
+  }
+
+  private Uni<Losses> ofRecords(ValueChanges change) {
     if (!change.matters()) {
       return Uni.createFrom().item(Losses.NONE);
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Predicts which topics a cluster protects: DeleteTopics has no way to only validate. */
 public final class ProtectedTopics {
@@ -67,6 +68,35 @@ public final class ProtectedTopics {
             .topicChecks()
             .lookUp(markers)
             .map(found -> rule.covers(topic, possibleMarkers(found.topics().values())::contains));
+  }
+
+  /** The topics whose protection ends with a change of the settings of all brokers, in order. */
+  static Uni<List<String>> unprotectedBy(
+      Tools tools, Map<String, String> set, Set<String> removed) {
+    return Uni.combine()
+        .all()
+        .unis(rule(tools), tools.topics().listing())
+        .with(
+            (before, listing) -> {
+              Map<String, String> after = new HashMap<>(before.settings());
+              after.putAll(set);
+              after.keySet().removeAll(removed);
+              Collection<TopicLayout> all = listing.topics().values();
+              ProtectionRule next = ruleIn(after);
+              // A protection that is lifted for a moment must not be lost meanwhile.
+              return Stream.concat(
+                      lost(all, before, next),
+                      lost(all, before.withoutExceptions(), next.withoutExceptions()))
+                  .distinct()
+                  .sorted()
+                  .toList();
+            });
+  }
+
+  private static Stream<String> lost(
+      Collection<TopicLayout> all, ProtectionRule before, ProtectionRule after) {
+    Set<String> kept = Set.copyOf(among(all, after));
+    return among(all, before).stream().filter(it -> !kept.contains(it));
   }
 
   /** The names of the protected topics, in order. */

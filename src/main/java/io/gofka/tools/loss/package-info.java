@@ -6,6 +6,7 @@
  * <p>{@code ValueChanges} reads each topic's values before and after the change. {@link
  * io.gofka.common.TopicRisks} compares them, {@link io.gofka.tools.loss.Excesses} counts the
  * records beyond the new limits, and {@link io.gofka.tools.loss.Loss} puts that into a sentence.
- * {@link io.gofka.tools.loss.ProtectedTopics} predicts which topics the cluster won't delete.
+ * {@link io.gofka.tools.loss.ProtectedTopics} predicts which topics the cluster won't delete, and
+ * {@link io.gofka.tools.loss.ProtectionChange} protects single topics.
  */
 package io.gofka.tools.loss;

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,7 +48,13 @@ class TopicReportTest {
     var records =
         Map.of(new TopicPartition("orders", 0), 12_480L, new TopicPartition("orders", 1), 5L);
     TopicReport.printList(
-        List.of(BROKEN, ORDERS), records, Set.of(), Map.of(), APPLICATIONS, new PrintWriter(out));
+        List.of(BROKEN, ORDERS),
+        records,
+        Set.of(),
+        Map.of(),
+        APPLICATIONS,
+        Set.of(),
+        new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS  OFFSETS     SIZE  STATE
@@ -63,7 +70,13 @@ class TopicReportTest {
         new TopicDescription("words-a-changelog", false, ORDERS.partitions().subList(0, 1));
     var broken = new TopicDescription("words-b-changelog", false, BROKEN.partitions());
     TopicReport.printList(
-        List.of(healthy, broken), Map.of(), Set.of(), Map.of(), APPLICATIONS, new PrintWriter(out));
+        List.of(healthy, broken),
+        Map.of(),
+        Set.of(),
+        Map.of(),
+        APPLICATIONS,
+        Set.of(),
+        new PrintWriter(out));
     assertLinesMatch(
         List.of(
             "TOPIC .*",
@@ -75,7 +88,8 @@ class TopicReportTest {
   @Test
   void descriptionHasOffsetsAndSizes() {
     TopicReport.print(
-        new TopicReport.Detailed(ORDERS, Map.of(0, 100L, 1, 0L), Map.of(0, 12_580L, 1, 5L)),
+        new TopicReport.Detailed(
+            ORDERS, Map.of(0, 100L, 1, 0L), Map.of(0, 12_580L, 1, 5L), Optional.empty()),
         new PrintWriter(out));
     assertEquals(
         """

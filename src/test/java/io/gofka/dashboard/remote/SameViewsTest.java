@@ -42,12 +42,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -123,6 +126,7 @@ class SameViewsTest {
       joinAsStreams();
       joinAsConnectWorker();
       setDefaultQuota();
+      protectOrders();
       var polling =
           new StandaloneVerticle(
               vertx, new StandaloneVerticle.Settings(client, client, Optional.empty(), 0, false));
@@ -139,12 +143,21 @@ class SameViewsTest {
                   .equals(
                       fields(polling.url(), "security")
                           .get("/quotas/0/limits/producer_byte_rate")));
+      assertEquals(true, fields(polling.url(), "topic?topic=orders").get("/protected"));
+      assertEquals(true, fields(polling.url(), "topics").get("/rows/orders/protected"));
       var sample = new LagAdmin(client).sample("streams").await().atMost(Hang.LIMIT);
       assertEquals(0, sample.value().unmeasured());
       Hang.await(sockets.close());
     } finally {
       Hang.await(vertx.close());
     }
+  }
+
+  private static void protectOrders() throws Exception {
+    var entry = new ConfigEntry("gofka.topic.policy.protected.pattern", "orders");
+    var brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+    var change = new AlterConfigOp(entry, AlterConfigOp.OpType.APPEND);
+    NODE.admin().incrementalAlterConfigs(Map.of(brokers, List.of(change))).all().get();
   }
 
   private static void writeRecordsAndLeaveATransactionOpen() throws Exception {

@@ -80,6 +80,9 @@ class TopicPagesIT {
     recordsOfAnOpenTransactionAreOffered();
 
     BROWSER.click(Kind.LINK, "Overview");
+    gofka(0, "topics protect invoices -b " + NODE.bootstrap());
+    BROWSER.see("It can’t be emptied or deleted until you run");
+    gofka(0, "topics unprotect invoices -b " + NODE.bootstrap());
     BROWSER.click(Kind.BUTTON, "Delete invoices");
     BROWSER.type("Type its name", "invoice");
     BROWSER.click(Kind.BUTTON, "Delete invoices");

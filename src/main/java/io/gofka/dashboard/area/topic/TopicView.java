@@ -7,6 +7,7 @@ import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
+import io.gofka.metadata.decision.TopicProtection;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -26,13 +27,13 @@ import java.util.TreeSet;
 /**
  * One topic with a page of its partitions.
  *
- * <p>{@code {name, internal, level, words, leaderless, underReplicated, partitions, replicas, page,
- * pages, records, size, rate, busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id],
- * order: [partition], rows: {partition: {leader, replicas, inSync, moving, start, end, size, rate,
- * localStart, lastUploaded, bucketBytes}}, writers: {client: rate}, readers: {group: {records,
- * seconds}}, mirror, tiered, restore, validation}}. Figures that no leader has reported yet are
- * missing. {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of
- * a topic that doesn't exist there is only its {@code name}.
+ * <p>{@code {name, internal, protected, level, words, leaderless, underReplicated, partitions,
+ * replicas, page, pages, records, size, rate, busiest: {partition, times}, keptMs, byKey,
+ * minInSync, brokers: [id], order: [partition], rows: {partition: {leader, replicas, inSync,
+ * moving, start, end, size, rate, localStart, lastUploaded, bucketBytes}}, writers: {client: rate},
+ * readers: {group: {records, seconds}}, mirror, tiered, restore, validation}}. Figures that no
+ * leader has reported yet are missing. {@code nodes} has the names of the brokers by id, if the
+ * caller may open their pages. Of a topic that doesn't exist there is only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -77,6 +78,7 @@ final class TopicView implements View {
     TopicConfig config = defaults.topic(cluster.image().overrides(ConfigResource.topic(name)));
     state
         .put("internal", topic.internal())
+        .put("protected", TopicProtection.in(cluster.image()).covers(name))
         .put("level", sums.health().level())
         .put("words", sums.health().words())
         .put("leaderless", sums.health().leaderless())

@@ -6,6 +6,7 @@ import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
+import io.gofka.metadata.decision.TopicProtection;
 import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -50,6 +51,7 @@ final class TopicsView implements View {
     List<ListEntry> matching =
         ListEntry.of(order.matching(all), this::foldedInto, order.unfolded());
     LeaderReports reports = new LeaderReports(cluster);
+    TopicProtection protection = TopicProtection.in(cluster.image());
     JsonArray names = new JsonArray();
     JsonObject rows = new JsonObject();
     for (ListEntry entry : order.onPage(matching)) {
@@ -59,6 +61,9 @@ final class TopicsView implements View {
       } else if (entry instanceof ListEntry.Topic topic) {
         TopicRow row = topic.row();
         JsonObject shown = row.withoutUnknown(row(row, reports));
+        if (protection.covers(row.name())) {
+          shown.put("protected", true);
+        }
         topic.application().ifPresent(name -> shown.put("below", name));
         names.add(row.name());
         rows.put(row.name(), shown);

@@ -22,6 +22,7 @@ public enum Need {
   CHROMIUM(debian("chromium and chromium-driver")),
   COMPOSE("Docker Compose and make. Run .ci/install"),
   CONFLUENT_PYTHON(debian("python3-confluent-kafka")),
+  DUCKDB(condaForge("duckdb-cli")),
   FISH(debian("fish")),
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
@@ -135,6 +136,7 @@ public enum Need {
       case COMPOSE -> Files.isExecutable(COMPOSE_PROGRAM) && isOnPath("make");
       case CONFLUENT_PYTHON ->
           Files.isExecutable(Path.of(PYTHON)) && succeeds(PYTHON, "-c", "import confluent_kafka");
+      case DUCKDB -> isOnPath("duckdb");
       case FISH -> isOnPath("fish");
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");

@@ -1,6 +1,7 @@
 package io.gofka.cli.consume;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
@@ -16,6 +17,8 @@ import io.gofka.common.Counts;
 import io.gofka.common.HeapShare;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.inspect.BadDataException;
+import io.gofka.tools.inspect.Columns;
+import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordFilter;
 import io.gofka.tools.inspect.RecordPrinter;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +58,7 @@ import picocli.CommandLine.Option;
       "  gofka consume orders --follow                 new records, until Ctrl-C",
       "  gofka consume orders --last 10 --format '%%p@%%o %%k: %%s\\n'",
       "  gofka consume orders --filter 'value.amount > 100' --csv",
+      "  gofka consume orders --from 1d --count-by value.country",
       "  gofka consume orders --key A-17 --value-schema-file order.proto",
       "  gofka consume orders --from 1h --to 30m --json",
       "  gofka consume orders --group billing          from the group's offsets"
@@ -123,6 +128,13 @@ public final class ConsumeCommand implements Callable<Integer> {
   private String key;
 
   @Option(
+      names = "--count-by",
+      paramLabel = "FIELDS",
+      description =
+          "Print how many records have each value of a field, such as value.country; the most frequent value first.")
+  private String countBy;
+
+  @Option(
       names = "--isolation-level",
       paramLabel = "LEVEL",
       description =
@@ -144,10 +156,18 @@ public final class ConsumeCommand implements Callable<Integer> {
   private String group;
 
   private Tools tools;
+  private RecordDecoder decoder;
+  private Optional<Columns> wildcardColumns;
+
+  /** With wildcards, it exists only when the records have told their fields. */
   private RecordPrinter printer;
+
   private Predicate<KafkaRecord<byte[], byte[]>> wanted;
   private final AtomicLong examined = new AtomicLong();
   private volatile boolean matched;
+
+  /** Whether Ctrl-C has ended a pass before the pass that prints. */
+  private boolean isInterrupted;
 
   @Override
   public Integer call() {
@@ -162,7 +182,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                     connection,
                     formats,
                     () -> connected.future().compose(ready -> registry.find(connection, ready))));
-    var decoder =
+    decoder =
         new RecordDecoder(formats.key(), formats.value())
             .with(named)
             .with(
@@ -170,7 +190,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                     () -> registry.find(connection, tools),
                     Clock.SYSTEM,
                     connection.timeout().toMillis()));
-    printer = connection.checked(() -> output.printer(connection, formats, decoder));
+    choosePrinter();
     // The key says nothing about the partition: producers have their own partitioners, and
     // partitions may have been added.
     var chosen =
@@ -210,6 +230,22 @@ public final class ConsumeCommand implements Callable<Integer> {
         });
   }
 
+  private void choosePrinter() {
+    wildcardColumns = connection.checked(() -> output.wildcardColumns(connection, formats));
+    if ((follow || group != null) && (countBy != null || wildcardColumns.isPresent())) {
+      throw connection.mistake(
+          "%s needs a fixed range of records: leave out %s"
+              .formatted(
+                  countBy == null ? "A column with .*" : "--count-by",
+                  follow ? "--follow" : "--group"));
+    }
+    if (countBy != null) {
+      printer = connection.checked(() -> output.counter(connection, formats, decoder, countBy));
+    } else if (wildcardColumns.isEmpty()) {
+      printer = connection.checked(() -> output.printer(connection, formats, decoder));
+    }
+  }
+
   private int read(Gofka kafka, Place start, Place stop) throws IOException {
     Instant began = Instant.ofEpochMilli(Clock.SYSTEM.timestampMs());
     var lookup = new PartitionOffsets.Lookup(connection, kafka, readsCommitted());
@@ -235,13 +271,28 @@ public final class ConsumeCommand implements Callable<Integer> {
               last == null ? List.of() : lastRecords(kafka, ranges),
               added.follow(last == null ? ranges.starts() : ranges.ends(), watch.looks()));
     } else {
+      var newest = Optional.ofNullable(last == null ? null : lastRecords(kafka, ranges));
+      Function<OffsetRanges, RecordSource> within =
+          part ->
+              newest.isEmpty()
+                  ? range(kafka, part)
+                  : RangeSource.of(newest.get(), Multi.createFrom().empty());
       source =
-          last == null
-              ? range(kafka, ranges)
-              : RangeSource.of(lastRecords(kafka, ranges), Multi.createFrom().empty());
+          within.apply(
+              wildcardColumns.isEmpty() || isInterrupted
+                  ? ranges
+                  : findColumns(within.apply(ranges), kafka));
     }
-    long most = limit == null ? Long.MAX_VALUE : limit;
-    if (new PrintRun(printer, wanted, StandardStreams.out(), most).run(source, kafka)) {
+    if (isInterrupted) {
+      return 0;
+    }
+    boolean isDone =
+        new PrintRun(printer, wanted, StandardStreams.out(), most()).run(source, kafka);
+    if (printer instanceof CountPrinter counter && counter.gap().isPresent()) {
+      found.error().ifPresent(error -> error.lines().forEach(connection.err()::println));
+      return connection.fail(new CommandError("TOO_MANY_VALUES", counter.gap().get()));
+    }
+    if (isDone) {
       if ((key != null || !filter.isEmpty()) && !matched && examined.get() > 0) {
         connection.err().println("No match among " + Counts.of(examined.get(), "record") + ".");
       }
@@ -252,6 +303,34 @@ public final class ConsumeCommand implements Callable<Integer> {
       found.error().ifPresent(error -> error.lines().forEach(connection.err()::println));
     }
     return 0;
+  }
+
+  private long most() {
+    return limit == null ? Long.MAX_VALUE : limit;
+  }
+
+  /**
+   * Reads the records once, and makes the printer for their fields.
+   *
+   * @return where these records lie
+   */
+  private OffsetRanges findColumns(RecordSource source, Gofka kafka) throws IOException {
+    Columns columns = wildcardColumns.orElseThrow();
+    var search = new FieldSearch(decoder, columns);
+    var run = new PrintRun(search, wanted, OutputStream.nullOutputStream(), most());
+    try {
+      run.run(source, kafka);
+      isInterrupted = run.isInterrupted();
+    } catch (IllegalArgumentException tooManyFields) {
+      throw connection.mistake(tooManyFields.getMessage());
+    }
+    search.warning().ifPresent(connection.err()::println);
+    List<Field> fields = columns.fields();
+    printer =
+        fields.isEmpty()
+            ? (record, out) -> {}
+            : output.printer(connection, formats, decoder, fields);
+    return fields.isEmpty() ? new OffsetRanges(Map.of(), Map.of()) : search.ranges();
   }
 
   private boolean count(boolean matches) {
@@ -285,7 +364,8 @@ public final class ConsumeCommand implements Callable<Integer> {
             Long.MAX_VALUE);
     for (var next = found.nextRanges(); next.isPresent(); next = found.nextRanges()) {
       if (!run.run(range(kafka, next.get()), kafka)) {
-        return List.of(); // Ctrl-C
+        isInterrupted = true;
+        return List.of();
       }
     }
     return found.takeAll();

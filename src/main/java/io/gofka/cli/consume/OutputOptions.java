@@ -3,19 +3,24 @@ package io.gofka.cli.consume;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
+import io.gofka.common.HeapShare;
+import io.gofka.tools.inspect.Columns;
 import io.gofka.tools.inspect.CsvPrinter;
 import io.gofka.tools.inspect.Field;
+import io.gofka.tools.inspect.FieldCounts;
 import io.gofka.tools.inspect.JsonPrinter;
 import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordPrinter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /** The options that say how {@code consume} prints a record. */
 public final class OutputOptions {
   private static final String FURTHER_LINES = "    ";
+  private static final long MAX_COUNT_BYTES = HeapShare.HEAP_BYTES / 3;
 
   @Option(
       names = {"-d", "--details"},
@@ -27,11 +32,16 @@ public final class OutputOptions {
       paramLabel = "FIELDS",
       description =
           "Print these fields with tabs between them, such as 'key,value.status'. Also with --csv"
-              + " and --json.")
+              + " and --json. 'value.*' is a column for each field.")
   private String columns;
 
   @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
   private boolean csv;
+
+  @Option(
+      names = "--plain",
+      description = "With --csv: write values as they are, for a database or another program.")
+  private boolean plain;
 
   @Option(
       names = "--exact",
@@ -56,6 +66,53 @@ public final class OutputOptions {
   public RecordPrinter printer(
       ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
     checkCombinations(connection.json(), formats);
+    return printer(connection, formats, decoder, columns == null ? List.of() : Field.list(columns));
+  }
+
+  /** The columns, if records have to tell which they are. */
+  Optional<Columns> wildcardColumns(ClientConnection connection, FormatOptions formats) {
+    checkCombinations(connection.json(), formats);
+    return Optional.ofNullable(columns).map(Columns::of).filter(Columns::hasWildcard);
+  }
+
+  CountPrinter counter(
+      ClientConnection connection, FormatOptions formats, RecordDecoder decoder, String fields) {
+    checkCombinations(connection.json(), formats);
+    if (fields.isBlank()) {
+      throw new IllegalArgumentException("--count-by takes a field such as value.country");
+    }
+    List<String> others = new ArrayList<>();
+    add(others, columns != null, "--columns");
+    add(others, format != null, "--format");
+    add(others, details, "--details");
+    add(others, exact, "--exact");
+    add(others, formats.separator().isPresent(), "--key-separator");
+    if (!others.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--count-by prints no records: leave out " + others.get(0));
+    }
+    return new CountPrinter(
+        decoder,
+        new FieldCounts(Field.list(fields), MAX_COUNT_BYTES),
+        rowFormat(connection, formats.nullText().orElse("null")),
+        StandardStreams.isShown());
+  }
+
+  private RowFormat rowFormat(ClientConnection connection, String nullText) {
+    if (csv) {
+      return plain ? RowFormat.PLAIN_CSV : RowFormat.SPREADSHEET;
+    }
+    return connection.json() ? RowFormat.JSON : RowFormat.withTabs(nullText);
+  }
+
+  /**
+   * @param fields those of {@code --columns}
+   */
+  RecordPrinter printer(
+      ClientConnection connection,
+      FormatOptions formats,
+      RecordDecoder decoder,
+      List<Field> fields) {
     boolean isShown = StandardStreams.isShown();
     if (format != null) {
       var text =
@@ -63,23 +120,28 @@ public final class OutputOptions {
               decoder, formats.separator(), false, false, formats.nullText().orElse(""));
       return new FormatPrinter(format, text, isShown ? ShownRecords::of : UnaryOperator.identity());
     }
-    RecordPrinter printer = withoutFormat(connection, formats, decoder);
+    RecordPrinter printer = withoutFormat(connection, formats, decoder, fields);
     return isShown ? new ShownRecords(printer, details ? FURTHER_LINES : "") : printer;
   }
 
   private RecordPrinter withoutFormat(
-      ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
-    List<Field> fields = columns == null ? List.of() : Field.list(columns);
-    if (csv) {
+      ClientConnection connection,
+      FormatOptions formats,
+      RecordDecoder decoder,
+      List<Field> fields) {
+    if (csv && !plain) {
       return exact
           ? CsvPrinter.exact(decoder)
           : new CsvLossWarning(new CsvPrinter(decoder, fields), connection.err()::println);
     }
-    if (connection.json()) {
-      return columns == null ? new JsonPrinter(decoder) : ColumnPrinter.asJson(decoder, fields);
+    if (csv || columns != null) {
+      return new ColumnPrinter(
+          decoder,
+          columns == null ? CsvPrinter.ALL : fields,
+          rowFormat(connection, formats.nullText().orElse("")));
     }
-    if (columns != null) {
-      return ColumnPrinter.withTabs(decoder, fields, formats.nullText().orElse(""));
+    if (connection.json()) {
+      return new JsonPrinter(decoder);
     }
     String nullText = formats.nullText().orElse("null");
     boolean forPeople = details || StandardStreams.isShown();
@@ -100,6 +162,9 @@ public final class OutputOptions {
     }
     if (exact && (!csv || columns != null)) {
       throw new IllegalArgumentException("--exact is for --csv without --columns");
+    }
+    if (plain && (!csv || exact)) {
+      throw new IllegalArgumentException("--plain is for --csv without --exact");
     }
     List<String> given = new ArrayList<>();
     add(given, csv, "--csv");

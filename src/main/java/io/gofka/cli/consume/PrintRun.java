@@ -35,6 +35,7 @@ final class PrintRun {
   private final List<Delivery<KafkaRecord<byte[], byte[]>>> unwritten = new ArrayList<>();
   private long unwrittenBytes;
   private long printed;
+  private boolean isInterrupted;
 
   PrintRun(
       RecordPrinter printer,
@@ -61,11 +62,22 @@ final class PrintRun {
       printer.begin(out);
       source.records().subscribe().withSubscriber(reader);
       print(source, reader);
-      return printed < limit && !reader.isAbandoned();
+      isInterrupted = reader.isAbandoned();
+      if (!isInterrupted) {
+        printer.end(out);
+        out.flush();
+      }
+      return printed < limit && !isInterrupted;
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
+      isInterrupted = true;
       return false;
     }
+  }
+
+  /** Whether Ctrl-C has ended the run. */
+  boolean isInterrupted() {
+    return isInterrupted;
   }
 
   private void print(

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record CsvPrinter(RecordDecoder decoder, List<Field> columns, boolean withFormats)
     implements RecordPrinter {
-  private static final List<Field> ALL =
+  public static final List<Field> ALL =
       Field.list("topic, partition, offset, time, key, value, headers");
 
   /** A spreadsheet shows longer numbers rounded. */
@@ -99,22 +99,32 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns, boolean wit
 
   @Override
   public void begin(OutputStream out) throws IOException {
-    out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
-    writeRow(row(Field::name, () -> CsvFormats.COLUMN), out);
+    out.write(
+        head(cells(Field::name, () -> CsvFormats.COLUMN).toList())
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The beginning of a file with these columns. */
+  public static String head(List<String> names) {
+    return "\uFEFF" + line(names.stream().map(CsvPrinter::withoutFormula));
+  }
+
+  public static String row(List<FieldValue> values) {
+    return line(values.stream().map(CsvPrinter::cell));
   }
 
   @Override
   public void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
     DecodedRecord decoded =
         withFormats ? decoder.decode(record).restorable() : decoder.decode(record);
-    writeRow(
-        row(
+    Stream<String> cells =
+        cells(
             column -> column.cell(decoded).map(CsvPrinter::cell).orElse(""),
-            () -> CsvFormats.of(decoded, decoder).cell()),
-        out);
+            () -> CsvFormats.of(decoded, decoder).cell());
+    out.write(line(cells).getBytes(StandardCharsets.UTF_8));
   }
 
-  private Stream<String> row(Function<Field, String> cell, Supplier<String> formats) {
+  private Stream<String> cells(Function<Field, String> cell, Supplier<String> formats) {
     return withFormats
         ? Stream.concat(columns.stream().map(cell), Stream.of(formats.get()))
         : columns.stream().map(cell);
@@ -132,12 +142,15 @@ public record CsvPrinter(RecordDecoder decoder, List<Field> columns, boolean wit
     if (NUMBER_OR_DATE.matcher(text).matches()) {
       return "=\"" + text + "\"";
     }
+    return withoutFormula(text);
+  }
+
+  private static String withoutFormula(String text) {
     return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
   }
 
-  private static void writeRow(Stream<String> cells, OutputStream out) throws IOException {
-    String row = cells.map(CsvPrinter::quoted).collect(Collectors.joining(",", "", "\r\n"));
-    out.write(row.getBytes(StandardCharsets.UTF_8));
+  private static String line(Stream<String> cells) {
+    return cells.map(CsvPrinter::quoted).collect(Collectors.joining(",", "", "\r\n"));
   }
 
   private static String quoted(String cell) {

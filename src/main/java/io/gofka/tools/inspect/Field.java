@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,8 +46,12 @@ public final class Field {
    * @throws IllegalArgumentException with the place of the mistake and its remedy
    */
   public static List<Field> list(String text) {
+    return list(text, FilterInput::field);
+  }
+
+  static <T> List<T> list(String text, Function<FilterInput, T> column) {
     var input = new FilterInput("columns", text);
-    List<Field> fields = new ArrayList<>();
+    List<T> fields = new ArrayList<>();
     while (!input.isAtEnd()) {
       if (fields.size() == MAX_COLUMNS) {
         throw input.mistake("Choose at most " + MAX_COLUMNS + " columns.");
@@ -54,7 +59,7 @@ public final class Field {
       if (!fields.isEmpty() && !input.take(",")) {
         throw input.mistake("Put a comma between two columns.");
       }
-      fields.add(input.field());
+      fields.add(column.apply(input));
     }
     return List.copyOf(fields);
   }
@@ -85,6 +90,13 @@ public final class Field {
         names.add(name);
       }
     }
+  }
+
+  /** A field within this field. */
+  Field inner(String step, String columnName) {
+    List<JsonPath.Step> steps = new ArrayList<>(path.steps());
+    steps.add(new JsonPath.Name(step));
+    return new Field(columnName, part, new JsonPath(List.copyOf(steps)));
   }
 
   /** As the user wrote it. */

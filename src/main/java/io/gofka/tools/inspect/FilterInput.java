@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 final class FilterInput {
   static final int MAX_LENGTH = 4_000;
 
+  private static final String WILDCARD = ".*";
   private static final int QUOTED_IN_MISTAKE = 20;
   private static final Pattern SPACE = Pattern.compile("(?U)\\s*+");
   private static final Pattern NAME = Pattern.compile("(?U)[\\w$@#/:-]++");
@@ -95,12 +96,31 @@ final class FilterInput {
   }
 
   Field field() {
+    Field field = fieldBeforeWildcard();
+    if (takeWildcard()) {
+      throw mistake("Name a field. Only 'gofka consume --columns' takes .* for all fields.");
+    }
+    return field;
+  }
+
+  /** Reads {@code .*}, if it comes next. */
+  boolean takeWildcard() {
+    return text.startsWith(WILDCARD, at) && take(WILDCARD);
+  }
+
+  Field fieldBeforeWildcard() {
     Part part = part(isAtEnd() ? "" : next(NAME).orElse(""));
     int start = mark;
     List<Step> steps = new ArrayList<>();
     for (mark = at; text.startsWith(".", at) || text.startsWith("[", at); mark = at) {
       if (part != Part.KEY && part != Part.VALUE && part != Part.HEADERS) {
         throw mistake("Only key, value and headers have fields.");
+      }
+      if (text.startsWith(WILDCARD, at)) {
+        if (part == Part.HEADERS && !steps.isEmpty()) {
+          throw mistake("A header has no fields. Write headers.* for all headers.");
+        }
+        break;
       }
       steps.add(text.charAt(at++) == '.' ? name() : inBrackets());
     }

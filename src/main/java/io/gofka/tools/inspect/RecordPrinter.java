@@ -10,4 +10,7 @@ public interface RecordPrinter {
   default void begin(OutputStream out) throws IOException {}
 
   void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException;
+
+  /** Writes what comes after the last record, unless reading has failed or was interrupted. */
+  default void end(OutputStream out) throws IOException {}
 }

@@ -1,7 +1,8 @@
 /**
  * Search, filter, columns and export of records, for the Messages page and {@code gofka consume}.
- * Not public API. Everything here is immutable and does no I/O of its own, but {@link
- * io.gofka.tools.inspect.RecordSchemas}, which asks a schema registry.
+ * Not public API. Only {@link io.gofka.tools.inspect.RecordSchemas} does I/O of its own: it asks a
+ * schema registry. {@link io.gofka.tools.inspect.FieldCounts} and {@link
+ * io.gofka.tools.inspect.Columns} collect what records have; the other classes are immutable.
  *
  * <pre>{@code
  * var decoder = new RecordDecoder(DataFormat.INT64, DataFormat.AUTO);

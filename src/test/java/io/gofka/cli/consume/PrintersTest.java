@@ -66,10 +66,10 @@ class PrintersTest {
     List<Field> columns = Field.list("value.a,value.c,value.b");
     assertEquals(
         "0.00000001\t\tx\\ty\n",
-        printed(ColumnPrinter.withTabs(RecordDecoder.AUTO, columns, ""), ORDER));
+        printed(new ColumnPrinter(RecordDecoder.AUTO, columns, RowFormat.withTabs("")), ORDER));
     assertEquals(
         "{\"value.a\":0.00000001,\"value.c\":null,\"value.b\":\"x\\ty\"}\n",
-        printed(ColumnPrinter.asJson(RecordDecoder.AUTO, columns), ORDER));
+        printed(new ColumnPrinter(RecordDecoder.AUTO, columns, RowFormat.JSON), ORDER));
   }
 
   @Test

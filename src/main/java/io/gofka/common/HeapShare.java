@@ -17,6 +17,8 @@ public enum HeapShare {
   SHARE_SESSIONS(16),
   /** What the leaders of partitions keep for share groups. */
   SHARE_PARTITIONS(8),
+  /** The unfinished records of share groups that keep each key's order. */
+  SHARE_KEYS(16),
   /**
    * The state of each kind of coordinator: groups with their offsets, transactional ids, share
    * state. All kinds together have twice as much.

@@ -2,6 +2,8 @@ package io.gofka.simulation;
 
 import io.gofka.backup.MomentMutants;
 import io.gofka.backup.MomentSimulationTest;
+import io.gofka.coordinator.share.partition.KeyOrderMutants;
+import io.gofka.coordinator.share.partition.ShareSimulationTest;
 import io.gofka.log.tier.owner.CopiesSimulationTest;
 import io.gofka.log.tier.owner.OwnerMutants;
 import io.gofka.simulation.balancing.BalancingMutants;
@@ -41,6 +43,7 @@ public enum Hunter implements LongConsumer {
   HELD_COMMITS,
   LOST_EPOCHS,
   ALL_GROUPS,
+  KEY_ORDER,
   BALANCING,
   BACKUPS;
 
@@ -69,6 +72,7 @@ public enum Hunter implements LongConsumer {
       case HELD_COMMITS -> TransactionMutants.HELD_COMMITS;
       case LOST_EPOCHS -> TransactionMutants.LOST_EPOCHS;
       case ALL_GROUPS -> AllGroupsMutants.all();
+      case KEY_ORDER -> KeyOrderMutants.all();
       case BALANCING -> BalancingMutants.all();
       case BACKUPS -> MomentMutants.all();
     };
@@ -110,6 +114,7 @@ public enum Hunter implements LongConsumer {
         runTransactions(seed, Blackouts.AMID_TAKEOVERS_WITHOUT_ELR);
       }
       case ALL_GROUPS -> AllGroupsSimulation.run(seed, false).check();
+      case KEY_ORDER -> ShareSimulationTest.runWithKeyOrder(seed);
       case BALANCING -> BalancingSimulation.run(seed);
       case BACKUPS -> MomentSimulationTest.run(seed);
     }

@@ -209,6 +209,7 @@ public final class ConfigDecisions {
       records.addAll(BalancingSettings.following(image, resource, after));
     } else if (resource.type() == ConfigResource.Type.GROUP) {
       checkBackoff(image, before, after);
+      records.addAll(followingKeyOrder(image, after));
     }
     records.addAll(RecordLimit.following(image, resource, after));
     // Last, because the other settings raise gofka.version to a lower level.
@@ -226,6 +227,15 @@ public final class ConfigDecisions {
       FeatureDecisions.requireOnAllNodes(
           image, name, Features.FIRST_GOFKA_VERSION_WITH_SHARE_BACKOFF);
     }
+  }
+
+  /** An older leader would deliver records out of order, so older nodes must stay out. */
+  private static List<MetadataRecord> followingKeyOrder(
+      ClusterImage image, Map<String, String> after) {
+    String name = GroupConfigs.GOFKA_SHARE_KEY_ORDER.name();
+    return Boolean.parseBoolean(after.getOrDefault(name, "").trim())
+        ? FeatureDecisions.allowing(image, name, Features.FIRST_GOFKA_VERSION_WITH_KEY_ORDER)
+        : List.of();
   }
 
   /** Not part of {@link #decide}, because a mirrored topic follows its source. */

@@ -1,7 +1,6 @@
 package io.gofka.metadata.decision;
 
 import io.gofka.common.GroupType;
-import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
@@ -24,7 +23,8 @@ public final class Features {
    * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage. 3:
    * only those that mark the bucket, delay its deletions, validate records against schemas, and
    * know the features of Kafka 4.4. 4: only those that elect leaders by their logs, and protect
-   * topics. Levels from 2 on are never lowered.
+   * topics. 5: only those that keep the order of keys in share groups. Levels from 2 on are never
+   * lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.
@@ -81,6 +81,7 @@ public final class Features {
   static final short FIRST_GOFKA_VERSION_WITH_REMOVALS = 4;
   static final short FIRST_GOFKA_VERSION_WITH_RESTORES = 4;
   static final short FIRST_GOFKA_VERSION_WITH_SHARE_BACKOFF = 4;
+  static final short FIRST_GOFKA_VERSION_WITH_KEY_ORDER = 5;
 
   public static final short FIRST_GOFKA_VERSION_WITH_RECOVERIES = 3;
 
@@ -91,7 +92,7 @@ public final class Features {
 
   private static SortedMap<String, VersionRange> supportedRanges() {
     SortedMap<String, VersionRange> ranges = new TreeMap<>();
-    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, BrokerRun.FIRST_GOFKA_VERSION));
+    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, FIRST_GOFKA_VERSION_WITH_KEY_ORDER));
     ranges.put(METADATA_VERSION, new VersionRange((short) 7, (short) 33)); // 3.3-IV3 to 4.4-IV2
     ranges.put(KRAFT_VERSION, new VersionRange((short) 0, (short) 1));
     ranges.put(ELIGIBLE_LEADER_REPLICAS, new VersionRange((short) 0, (short) 1));

@@ -2,8 +2,11 @@ package io.gofka.node.metrics;
 
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Measures;
+import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The metrics of share groups in the partitions that this broker leads.
@@ -20,6 +23,7 @@ record ShareMetrics(List<Measures> shards) {
                   shards.stream().mapToLong(one -> one.records().getOrDefault(event, 0L)).sum());
     }
     ofWaiting(text);
+    ofStopped(text);
     return text.toString();
   }
 
@@ -58,6 +62,25 @@ record ShareMetrics(List<Measures> shards) {
     text.gauge(
         "gofka_share_group_dead_letters_waiting",
         "These dead letters; the 20 groups with the most.");
+    sampleLargest(text, groups);
+  }
+
+  private void ofStopped(MetricsText text) {
+    List<Stopped> stopped = shards.stream().flatMap(one -> one.stopped().stream()).toList();
+    text.gauge(
+        "gofka_share_stopped_partitions",
+        "Partitions that deliver no further keys, because too many records wait for their key.");
+    text.sample((double) stopped.size());
+    text.gauge(
+        "gofka_share_group_stopped_partitions", "These partitions; the 20 groups with the most.");
+    sampleLargest(
+        text,
+        stopped.stream()
+            .collect(Collectors.groupingBy(Stopped::groupId, Collectors.counting()))
+            .entrySet());
+  }
+
+  private static void sampleLargest(MetricsText text, Collection<Map.Entry<String, Long>> groups) {
     groups.stream()
         .sorted(
             Map.Entry.<String, Long>comparingByValue()

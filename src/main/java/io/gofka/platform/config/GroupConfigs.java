@@ -82,6 +82,11 @@ public final class GroupConfigs {
           ofInt("gofka.share.retry.backoff.max.ms", 900_000, atLeast(1)),
           "Longest pause between two deliveries of a record.");
 
+  public static final ConfigKey<Boolean> GOFKA_SHARE_KEY_ORDER =
+      GROUP_KEYS.add(
+          ofBoolean("gofka.share.key.order", false),
+          "Whether a share group gets a record only when all earlier records with its key in the partition are finished.");
+
   public static final ConfigKey<String> SHARE_AUTO_OFFSET_RESET =
       GROUP_KEYS.add(
           ofText(

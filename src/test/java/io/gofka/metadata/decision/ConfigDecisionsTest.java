@@ -91,6 +91,21 @@ class ConfigDecisionsTest {
   }
 
   @Test
+  void keyOrderIsRefusedWithOlderNodesAndThenKeepsThemOut() {
+    ConfigResource group = ConfigResource.group("g");
+    Change order = change(group, set("gofka.share.key.order", "true"));
+    var older = Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 4));
+    ClusterImage mixed = Images.apply(CLUSTER, Images.broker(2, older));
+    assertEquals(
+        ErrorCode.UNSUPPORTED_VERSION,
+        decisions.alter(mixed, List.of(order), false).reply().get(0).error());
+    assertEquals((short) 5, after(order).featureLevels().get(Features.GOFKA_VERSION));
+    assertEquals(
+        CLUSTER.featureLevels(),
+        after(change(group, set("gofka.share.key.order", "false"))).featureLevels());
+  }
+
+  @Test
   void listsGainAndLoseItems() {
     ConfigOp append = new ConfigOp("cleanup.policy", ConfigOp.Type.APPEND, Optional.of("delete"));
     assertEquals(

@@ -20,6 +20,7 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.recovery.hold",
+          "gofka.share.key.order",
           "gofka.share.retry.backoff.ms",
           "gofka.share.retry.backoff.max.ms",
           "gofka.log.scrub.interval.ms",

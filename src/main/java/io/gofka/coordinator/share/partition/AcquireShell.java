@@ -153,6 +153,9 @@ final class AcquireShell {
       return;
     }
     state = State.IDLE;
+    if (group.rules().keyOrder()) {
+      partitions.forEach(one -> waitAtMost(Math.min(MAX_WAIT_MS, one.maxWaitMs(memberId()))));
+    }
     var unused = acknowledgements.commit(); // They don't wait for records; write() looks at them.
     partitions.forEach(SharePartitionShell::offerIfReady);
   }

@@ -70,6 +70,11 @@ final class Acquisition {
     return endOffset;
   }
 
+  /** Whether the records were chosen with a key order. */
+  boolean isOrdered() {
+    return rules.keyOrder();
+  }
+
   boolean hasArchived() {
     return archived;
   }
@@ -91,6 +96,37 @@ final class Acquisition {
     }
     if (suspectsLeft >= 0) {
       allowance.close();
+    }
+  }
+
+  /** Reserves what a {@link KeyOrder} has chosen; the positions are those of its bytes. */
+  void take(ChosenBatches chosen) {
+    chosen.forEachRange(
+        (first, end, areFound) -> {
+          if (areFound) {
+            take(first, end);
+          } else {
+            archive(first, end);
+          }
+        });
+    endPosition = chosen.bytes().readableBytes();
+    allowance.use(0, endPosition);
+    if (chosen.isFull()) {
+      allowance.close();
+    }
+  }
+
+  private void take(long first, long end) {
+    runs.extendTo(end);
+    for (Run run : runs.within(first, end)) {
+      if (run.isAvailable()) { // A later read may have found that the log start has passed it.
+        runs.put(run.lockedBy(lock));
+        allowance.use(run.size(), 0);
+        addRange(new Range(run.firstOffset(), run.endOffset() - 1, run.deliveryCount() + 1));
+        if (run.deliveryCount() >= rules.suspectFromCount()) {
+          allowance.close();
+        }
+      }
     }
   }
 

@@ -15,10 +15,13 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import io.gofka.platform.config.BrokerConfig;
+import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the shells of one {@link SharePartitionsVerticle} share: bus, timers, clock and image. */
@@ -27,6 +30,9 @@ final class BrokerShell {
 
   /** Negative, so that they differ from the ids of fetches. Unique in the process. */
   private static final AtomicLong READ_IDS = new AtomicLong(Long.MIN_VALUE / 2);
+
+  private static final Pool DECODING =
+      Pool.parallel("share-decoding", NettyRuntime.availableProcessors());
 
   private final Loop loop;
   private final Bus bus;
@@ -145,7 +151,18 @@ final class BrokerShell {
     loop.soon(action);
   }
 
+  /** Runs work that may inflate records on a worker thread. */
+  <T> Future<T> decode(Callable<T> work) {
+    Promise<T> result = Promise.promise();
+    loop.work(DECODING, work, result::complete, result::fail);
+    return result.future();
+  }
+
   // ---- counters
+
+  SharePartitionCount memory() {
+    return sharePartitions;
+  }
 
   RecordCounts counts() {
     return counts;

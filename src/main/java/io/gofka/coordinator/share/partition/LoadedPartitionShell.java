@@ -42,6 +42,7 @@ final class LoadedPartitionShell {
             from.state().batches(),
             owner.rules(),
             broker.counts(),
+            broker.memory(),
             broker.lockTimeMs());
     this.writes = new StateWritesShell(broker, owner, core, from.state().stateEpoch());
     this.deadLetters = new DeadLettersShell(broker, owner, this);
@@ -99,9 +100,37 @@ final class LoadedPartitionShell {
    */
   Optional<ReservedRecordsShell> reserve(
       String memberId, long offset, ReadResult read, Allowance allowance) {
+    List<LogBatch> batches = batchesOf(offset, read);
+    return batches.isEmpty()
+        ? Optional.empty()
+        : reserved(
+            core.reserve(memberId, offset, batches, allowance), (ByteBuf) read.records().part());
+  }
+
+  /** Reserves the records that the key order has chosen. */
+  Optional<ReservedRecordsShell> reserve(
+      String memberId, ChosenBatches chosen, Allowance allowance) {
+    return reserved(core.reserve(memberId, chosen, allowance), chosen.bytes());
+  }
+
+  private Optional<ReservedRecordsShell> reserved(Acquisition acquisition, ByteBuf bytes) {
+    if (acquisition.ranges().isEmpty()) {
+      afterChange();
+      return Optional.empty();
+    }
+    return Optional.of(new ReservedRecordsShell(broker, this, acquisition, bytes));
+  }
+
+  /**
+   * The batches of a read. Without any, the partition has skipped deleted records, or now waits for
+   * the log.
+   *
+   * @throws ApiException when the read has an error
+   */
+  List<LogBatch> batchesOf(long offset, ReadResult read) {
     if (read.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
       onOutOfRange(offset, read);
-      return Optional.empty();
+      return List.of();
     }
     if (read.error() != ErrorCode.NONE) {
       if (read.error() == ErrorCode.KAFKA_STORAGE_ERROR && read.highWatermark() >= 0) {
@@ -112,17 +141,12 @@ final class LoadedPartitionShell {
     }
     if (read.records().size() == 0) {
       owner.log().watch(offset, owner.rules().isolationLevel());
-      return Optional.empty();
+      return List.of();
     }
     ByteBuf bytes = (ByteBuf) read.records().part();
     List<LogBatch> batches = LogBatch.scan(bytes, read.abortedTransactions());
     owner.log().onRead(batches);
-    Acquisition acquisition = core.reserve(memberId, offset, batches, allowance);
-    if (acquisition.ranges().isEmpty()) {
-      afterChange();
-      return Optional.empty();
-    }
-    return Optional.of(new ReservedRecordsShell(broker, this, acquisition, bytes));
+    return batches;
   }
 
   private void onOutOfRange(long offset, ReadResult read) {
@@ -221,6 +245,7 @@ final class LoadedPartitionShell {
 
   void close(ApiException cause) {
     closed = true;
+    core.forgetKeys();
     broker.cancel(lockTimer);
     writes.close(cause);
   }

@@ -51,14 +51,28 @@ final class LogReadsShell {
 
   /** About as many bytes as the records that a request may still get, judged by the last read. */
   int bytesFor(Allowance allowance) {
+    return (int) Math.min(bytesFor(allowance.recordsLeft()), allowance.bytesLeft());
+  }
+
+  /** About as many bytes as this number of records, judged by the last read. */
+  int bytesFor(long records) {
     if (broker.heldBytes() > MAX_HELD_BYTES) {
       return 1;
     }
-    long likely =
-        bytesPerRecord == 0
-            ? FIRST_READ_BYTES
-            : Math.min(MAX_READ_BYTES, allowance.recordsLeft() * bytesPerRecord) + MIN_READ_BYTES;
-    return (int) Math.min(likely, allowance.bytesLeft());
+    return bytesPerRecord == 0
+        ? FIRST_READ_BYTES
+        : (int) Math.min(MAX_READ_BYTES, records * bytesPerRecord) + MIN_READ_BYTES;
+  }
+
+  /** Skipping more records than this takes longer than another read. */
+  long recordsInSmallestRead() {
+    return 1 + MIN_READ_BYTES / Math.max(1, bytesPerRecord);
+  }
+
+  /** The most that a request may collect from several reads. */
+  long maxBytes(Allowance allowance) {
+    return Math.min(
+        broker.heldBytes() > MAX_HELD_BYTES ? 1 : MAX_READ_BYTES, allowance.bytesLeft());
   }
 
   void onRead(List<LogBatch> batches) {
@@ -96,6 +110,13 @@ final class LogReadsShell {
                 onWatchEnded(id);
               }
             });
+  }
+
+  /** If the records at an offset are awaited, reads from an earlier offset on wait for them too. */
+  void extendWatch(long offset, long earlierOffset) {
+    if (watchedOffset == offset) {
+      watchedOffset = Math.min(offset, earlierOffset);
+    }
   }
 
   private void onWatchEnded(long id) {

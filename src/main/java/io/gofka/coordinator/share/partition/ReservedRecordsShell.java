@@ -33,14 +33,19 @@ final class ReservedRecordsShell {
     broker.onHeld(heldBytes);
   }
 
-  /** Whether a further read of the partition would continue behind these bytes. */
+  /**
+   * Whether a further read of the partition would continue behind these bytes. With a key order, a
+   * lower offset may become ready at any time.
+   */
   boolean canBeContinued() {
-    return partition.core().nextOffset() >= acquisition.endOffset();
+    return !acquisition.isOrdered()
+        && partition.core().keyOrder().isEmpty()
+        && partition.core().nextOffset() >= acquisition.endOffset();
   }
 
-  /** Whether the partition has no room for more locks. */
+  /** Whether the answer can't get more records of the partition. */
   boolean isLastPossible() {
-    return !partition.core().canAcquire();
+    return acquisition.isOrdered() || !partition.core().canAcquire();
   }
 
   /** Raises the delivery counts, and completes when that is committed. */
@@ -49,9 +54,13 @@ final class ReservedRecordsShell {
     return partition.committed();
   }
 
-  /** False when the leader or the state has been replaced: nobody could acknowledge them. */
+  /**
+   * False when the leader or the state has been replaced: nobody could acknowledge them. Also false
+   * when the key order has been set since they were chosen.
+   */
   boolean isDeliverable() {
-    return partition.isCurrent();
+    boolean ignoresOrder = partition.core().keyOrder().isPresent() && !acquisition.isOrdered();
+    return partition.isCurrent() && !ignoresOrder;
   }
 
   void giveBack() {

@@ -4,8 +4,11 @@ import io.gofka.coordinator.share.state.DeliveryState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -13,19 +16,37 @@ import java.util.function.UnaryOperator;
  * The state of all offsets between the start offset and the end offset of a share partition, as
  * {@link Run}s without holes. Offsets below the start are done; those from the end on have never
  * been delivered. After changes, {@link #tidy} must be called before the figures are read.
+ *
+ * <p>A run is <i>active</i> while it is locked, waits for its dead letters, or has a change that
+ * isn't committed. The work for a delivery grows only with the active runs, because tens of
+ * thousands of other runs can lie behind a key that is stuck.
  */
 final class Runs {
   private final TreeMap<Long, Run> runs = new TreeMap<>();
+  private final TreeMap<Long, Run> active = new TreeMap<>();
+
+  /** The offsets at which a run may have become equal to the run before it. */
+  private List<Long> joinable = new ArrayList<>();
+
+  private Optional<Consumer<Run>> observer = Optional.empty();
   private long startOffset;
   private long endOffset;
+  private long committedWrite;
   private long firstAvailableOffset;
   private long lockedRecords;
   private long archivingRecords;
+  private int completeRuns;
   private long nextExpiryMs;
 
   Runs(long startOffset) {
     this.startOffset = startOffset;
     this.endOffset = startOffset;
+    this.firstAvailableOffset = startOffset;
+  }
+
+  /** The observer gets each run that is put or replaced, and must not change the runs. */
+  void observe(Optional<Consumer<Run>> next) {
+    observer = next;
   }
 
   long startOffset() {
@@ -58,8 +79,18 @@ final class Runs {
     return runs.size();
   }
 
+  /** How many runs are acknowledged or archived. */
+  int completeRuns() {
+    return completeRuns;
+  }
+
   Collection<Run> all() {
     return Collections.unmodifiableCollection(runs.values());
+  }
+
+  /** Ascending. */
+  Collection<Run> active() {
+    return Collections.unmodifiableCollection(active.values());
   }
 
   /** The run that has an offset, which must be between start and end. */
@@ -82,7 +113,8 @@ final class Runs {
   /** Moves the end offset forward, if it is lower. */
   void extendTo(long offset) {
     if (offset > endOffset) {
-      runs.put(endOffset, Run.untouched(endOffset, offset));
+      store(Run.untouched(endOffset, offset));
+      joinable.add(endOffset);
       endOffset = offset;
     }
   }
@@ -90,59 +122,134 @@ final class Runs {
   /** Replaces the state of the run's offsets, which must not be below the start. */
   void put(Run run) {
     extendTo(run.endOffset());
-    splitAt(run.firstOffset());
-    splitAt(run.endOffset());
-    runs.subMap(run.firstOffset(), run.endOffset()).clear();
-    runs.put(run.firstOffset(), run);
+    Run first = at(run.firstOffset());
+    Run last = first;
+    while (last.endOffset() < run.endOffset()) {
+      last = runs.get(last.endOffset());
+      remove(last);
+    }
+    if (first.firstOffset() < run.firstOffset()) {
+      store(first.between(first.firstOffset(), run.firstOffset()));
+    }
+    if (last.endOffset() > run.endOffset()) {
+      store(last.between(run.endOffset(), last.endOffset()));
+    }
+    change(run);
   }
 
   /** Replaces each run that matches; {@code change} must keep its offsets. */
   void replace(Predicate<Run> which, UnaryOperator<Run> change) {
-    runs.replaceAll((first, run) -> which.test(run) ? change.apply(run) : run);
+    runs.values().stream().filter(which).toList().forEach(run -> change(change.apply(run)));
   }
 
-  private void splitAt(long offset) {
-    if (offset < endOffset) {
-      Run run = at(offset);
-      if (run.firstOffset() < offset) {
-        runs.put(run.firstOffset(), run.between(run.firstOffset(), offset));
-        runs.put(offset, run.between(offset, run.endOffset()));
-      }
+  /** The same for the active runs. */
+  void replaceActive(Predicate<Run> which, UnaryOperator<Run> change) {
+    active.values().stream().filter(which).toList().forEach(run -> change(change.apply(run)));
+  }
+
+  private void change(Run run) {
+    store(run);
+    mayJoin(run);
+    if (run.isAvailable()) {
+      firstAvailableOffset = Math.min(firstAvailableOffset, run.firstOffset());
     }
+    if (observer.isPresent()) {
+      observer.get().accept(run);
+    }
+  }
+
+  private void mayJoin(Run run) {
+    joinable.add(run.firstOffset());
+    joinable.add(run.endOffset());
+  }
+
+  private void store(Run run) {
+    Long key = run.firstOffset();
+    Run replaced = runs.put(key, run);
+    completeRuns += run.state().isComplete() ? 1 : 0;
+    completeRuns -= replaced != null && replaced.state().isComplete() ? 1 : 0;
+    if (isActive(run)) {
+      active.put(key, run);
+    } else if (replaced != null && isActive(replaced)) {
+      active.remove(key);
+    }
+  }
+
+  private void remove(Run run) {
+    runs.remove(run.firstOffset());
+    completeRuns -= run.state().isComplete() ? 1 : 0;
+    if (isActive(run)) {
+      active.remove(run.firstOffset());
+    }
+  }
+
+  private boolean isActive(Run run) {
+    return run.lock().isPresent()
+        || run.state() == DeliveryState.ARCHIVING
+        || run.writeNumber() > committedWrite;
   }
 
   /** Moves the start past what is done, joins equal neighbours, and computes the figures. */
-  void tidy(long committedWrite) {
-    while (!runs.isEmpty() && runs.firstEntry().getValue().state().isComplete()) {
-      startOffset = runs.pollFirstEntry().getValue().endOffset();
+  void tidy(long nowCommitted) {
+    if (nowCommitted != committedWrite) {
+      onCommitted(nowCommitted);
     }
-    join(committedWrite);
-    firstAvailableOffset = endOffset;
+    while (!runs.isEmpty() && runs.firstEntry().getValue().state().isComplete()) {
+      Run done = runs.firstEntry().getValue();
+      remove(done);
+      startOffset = done.endOffset();
+    }
+    if (!joinable.isEmpty()) {
+      joinable.forEach(this::joinAt);
+      joinable = new ArrayList<>();
+    }
+    firstAvailableOffset = firstAvailableFrom(Math.max(startOffset, firstAvailableOffset));
     lockedRecords = 0;
     archivingRecords = 0;
     nextExpiryMs = Long.MAX_VALUE;
-    for (Run run : runs.values()) {
+    for (Run run : active.values()) {
       if (run.lock().isPresent()) {
         lockedRecords += run.size();
         nextExpiryMs = Math.min(nextExpiryMs, run.lock().get().expiresAtMs());
-      } else if (run.isAvailable()) {
-        firstAvailableOffset = Math.min(firstAvailableOffset, run.firstOffset());
       } else if (run.state() == DeliveryState.ARCHIVING) {
         archivingRecords += run.size();
       }
     }
   }
 
-  private void join(long committedWrite) {
-    for (long offset = startOffset; offset < endOffset; ) {
-      Run run = runs.get(offset);
-      Run next = runs.get(run.endOffset());
-      if (next != null && run.canJoin(next, committedWrite)) {
-        runs.remove(next.firstOffset());
-        runs.put(offset, run.between(offset, next.endOffset()));
-      } else {
-        offset = run.endOffset();
+  private void onCommitted(long write) {
+    long before = committedWrite;
+    committedWrite = write;
+    for (Iterator<Run> each = active.values().iterator(); each.hasNext(); ) {
+      Run run = each.next();
+      if (run.writeNumber() > before && run.writeNumber() <= write) {
+        mayJoin(run);
+        if (!isActive(run)) {
+          each.remove();
+        }
       }
     }
+  }
+
+  private void joinAt(Long offset) {
+    Run next = offset > startOffset ? runs.get(offset) : null;
+    if (next != null) {
+      Run run = at(offset - 1);
+      if (run.canJoin(next, committedWrite)) {
+        remove(next);
+        store(run.between(run.firstOffset(), next.endOffset()));
+      }
+    }
+  }
+
+  private long firstAvailableFrom(long offset) {
+    if (offset < endOffset) {
+      for (Run run : runs.tailMap(at(offset).firstOffset()).values()) {
+        if (run.isAvailable()) {
+          return run.firstOffset();
+        }
+      }
+    }
+    return endOffset;
   }
 }

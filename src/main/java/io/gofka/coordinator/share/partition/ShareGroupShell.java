@@ -5,7 +5,9 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
+import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -135,6 +137,27 @@ final class ShareGroupShell {
       waiting += partition.loaded().map(state -> state.core().waitingDeadLetters()).orElse(0L);
     }
     return waiting;
+  }
+
+  List<Stopped> stopped() {
+    List<Stopped> stopped = new ArrayList<>();
+    if (rules.keyOrder()) {
+      forLoaded(
+          one ->
+              one.core()
+                  .keyOrder()
+                  .flatMap(KeyOrder::stoppedBy)
+                  .ifPresent(
+                      by ->
+                          stopped.add(
+                              new Stopped(
+                                  id,
+                                  one.partition().topicPartition(),
+                                  by.offset(),
+                                  by.deliveryCount(),
+                                  by.waitingRecords()))));
+    }
+    return stopped;
   }
 
   void onTimeSkipped() {

@@ -71,7 +71,8 @@ final class ShareGroupsShell {
     Map<String, Long> waiting = new HashMap<>();
     groups.forEach((id, group) -> waiting.put(id, group.waitingDeadLetters()));
     waiting.values().removeIf(count -> count == 0);
-    return new MeasureShares.Measures(broker.counts().all(), waiting);
+    var stopped = groups.values().stream().flatMap(group -> group.stopped().stream()).toList();
+    return new MeasureShares.Measures(broker.counts().all(), waiting, stopped);
   }
 
   private ShareGroupShell group(String id) {

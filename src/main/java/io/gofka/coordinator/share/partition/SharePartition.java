@@ -9,6 +9,8 @@ import io.gofka.coordinator.share.state.DeliveryState;
 import io.gofka.coordinator.share.state.StateBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The records of one partition as one share group sees them, for one leader epoch and one state
@@ -24,6 +26,9 @@ import java.util.List;
  * Without a dead-letter topic, archiving is skipped. Without {@code gofka.share.retry.backoff.ms},
  * the backoff is skipped. A backoff isn't stored, so a new leader begins it again.
  *
+ * <p>With {@code gofka.share.key.order}, a {@link KeyOrder} says which available records may be
+ * acquired.
+ *
  * <p>Changes take effect in memory at once, and are never taken back because a write fails: each
  * {@link #nextWrite} has everything that isn't known to be committed. The share coordinator merges
  * writes so that repeated and late ones do no harm. The owner must wait for a write that began
@@ -34,10 +39,15 @@ final class SharePartition {
   /** The changes that are not known to be committed; {@code number} is for {@link #onWritten}. */
   record Write(long number, long startOffset, List<StateBatch> batches) {}
 
+  private static final int MIN_WAIT_MS = 2;
+  private static final int WAITS_PER_AGE = 4;
+
   private final Runs runs;
   private final RecordCounts counts;
+  private final SharePartitionCount memory;
   private final List<Run> givenUpWithoutTopic = new ArrayList<>();
   private ShareRules rules;
+  private Optional<KeyOrder> keyOrder = Optional.empty();
   private long nextWrite = 1;
   private long committedWrite;
   private long lastChangeWrite;
@@ -50,9 +60,11 @@ final class SharePartition {
       List<StateBatch> batches,
       ShareRules rules,
       RecordCounts counts,
+      SharePartitionCount memory,
       long nowMs) {
     this.runs = new Runs(startOffset);
     this.counts = counts;
+    this.memory = memory;
     this.rules = rules;
     for (StateBatch batch : batches) {
       Run run =
@@ -73,6 +85,12 @@ final class SharePartition {
   void onRules(ShareRules changed) {
     ShareRules before = rules;
     rules = changed;
+    if (!rules.keyOrder() || rules.isolationLevel() != before.isolationLevel()) {
+      forgetKeys();
+    }
+    if (rules.keyOrder() && keyOrder.isEmpty()) {
+      keyOrder = Optional.of(new KeyOrder(runs, memory, this::archive));
+    }
     runs.replace(
         Run::backsOff,
         run ->
@@ -86,6 +104,16 @@ final class SharePartition {
     tidy();
   }
 
+  /** The owner must call this when it drops the partition. */
+  void forgetKeys() {
+    keyOrder.ifPresent(KeyOrder::close);
+    keyOrder = Optional.empty();
+  }
+
+  Optional<KeyOrder> keyOrder() {
+    return keyOrder;
+  }
+
   long startOffset() {
     return runs.startOffset();
   }
@@ -94,7 +122,7 @@ final class SharePartition {
 
   /** Where the next read of the log begins. */
   long nextOffset() {
-    return runs.firstAvailableOffset();
+    return keyOrder.isPresent() ? keyOrder.get().nextOffset() : runs.firstAvailableOffset();
   }
 
   /**
@@ -104,11 +132,14 @@ final class SharePartition {
    * stored state.
    */
   boolean canAcquire() {
+    if (keyOrder.isPresent()) {
+      return locksLeft() > 0 && (keyOrder.get().hasReady() || keyOrder.get().canLookAhead());
+    }
     boolean stateIsFull = runs.count() > rules.maxRecordLocks() && nextOffset() == runs.endOffset();
     return locksLeft() > 0 && !stateIsFull;
   }
 
-  private long locksLeft() {
+  long locksLeft() {
     return rules.maxRecordLocks() - runs.lockedRecords() - runs.archivingRecords();
   }
 
@@ -120,9 +151,29 @@ final class SharePartition {
    */
   Acquisition reserve(
       String memberId, long readOffset, List<LogBatch> batches, Allowance allowance) {
+    return reserve(memberId, allowance, acquisition -> acquisition.choose(readOffset, batches));
+  }
+
+  /** With a key order: see {@link KeyOrder#onKeys}. */
+  void onKeys(RecordKeys keys) {
+    keyOrder.orElseThrow().onKeys(keys);
+    tidy();
+  }
+
+  /** With a key order: see {@link KeyOrder#choose}. */
+  long[] choose(Allowance allowance) {
+    return keyOrder.orElseThrow().choose(allowance, locksLeft(), rules);
+  }
+
+  /** With a key order: reserves the chosen records that the log has returned. */
+  Acquisition reserve(String memberId, ChosenBatches chosen, Allowance allowance) {
+    return reserve(memberId, allowance, acquisition -> acquisition.take(chosen));
+  }
+
+  private Acquisition reserve(String memberId, Allowance allowance, Consumer<Acquisition> choice) {
     Acquisition acquisition =
         new Acquisition(runs, rules, allowance, new RecordLock(memberId), locksLeft(), nextWrite);
-    acquisition.choose(readOffset, batches);
+    choice.accept(acquisition);
     if (acquisition.hasArchived()) {
       change();
     }
@@ -133,7 +184,7 @@ final class SharePartition {
   /** Raises the delivery counts of reserved records. */
   void count(RecordLock lock) {
     lock.becomeCounted();
-    runs.replace(run -> run.has(lock), run -> run.counted(run.deliveryCount() + 1, change()));
+    runs.replaceActive(run -> run.has(lock), run -> run.counted(run.deliveryCount() + 1, change()));
     tidy();
   }
 
@@ -149,7 +200,7 @@ final class SharePartition {
    */
   void giveBack(RecordLock lock) {
     int raisedBy = lock.phase() == RecordLock.Phase.RESERVED ? 0 : 1;
-    runs.replace(
+    runs.replaceActive(
         run -> run.has(lock),
         run -> released(run.counted(run.deliveryCount() - raisedBy, run.writeNumber())));
     tidy();
@@ -160,10 +211,33 @@ final class SharePartition {
     runs.extendTo(logStartOffset);
     for (Run run : runs.within(runs.startOffset(), logStartOffset)) {
       if (run.isAvailable()) {
-        runs.put(finished(run, DeliveryState.ARCHIVED));
+        archive(run);
       }
     }
+    keyOrder.ifPresent(order -> order.onNoRecordsBelow(logStartOffset));
     tidy();
+  }
+
+  private void archive(Run run) {
+    runs.put(finished(run, DeliveryState.ARCHIVED));
+  }
+
+  /**
+   * How long a member's fetch should wait for records. A client can't acknowledge while its fetch
+   * waits, and with a key order, its acknowledgement may be what other records wait for. The time
+   * grows with the age of the member's latest lock, so that slow work causes few empty fetches.
+   */
+  long maxWaitMs(String memberId, long nowMs) {
+    long waitMs = Long.MAX_VALUE;
+    if (keyOrder.filter(KeyOrder::hasWaitingRecords).isPresent()) {
+      for (Run run : runs.active()) {
+        if (run.isDeliveredTo(memberId)) {
+          long ageMs = nowMs - (run.expiresAtMs() - rules.lockDurationMs());
+          waitMs = Math.min(waitMs, Math.max(MIN_WAIT_MS, ageMs / WAITS_PER_AGE));
+        }
+      }
+    }
+    return waitMs;
   }
 
   // ---- acknowledging
@@ -225,7 +299,7 @@ final class SharePartition {
 
   /** Releases all records that were delivered to a member. */
   void release(String memberId, long nowMs) {
-    runs.replace(
+    runs.replaceActive(
         run -> run.isDeliveredTo(memberId), run -> failed(noted(Event.RELEASED, run), nowMs));
     tidy();
   }
@@ -233,10 +307,10 @@ final class SharePartition {
   /** Releases the records whose locks have expired, and ends the backoffs that are over. */
   void onTime(long nowMs) {
     if (runs.nextExpiryMs() <= nowMs) {
-      runs.replace(
+      runs.replaceActive(
           run -> run.expiresAtMs() <= nowMs && !run.backsOff(),
           run -> failed(noted(Event.LOCK_EXPIRED, run), run.expiresAtMs()));
-      runs.replace(run -> run.expiresAtMs() <= nowMs, Run::unlocked);
+      runs.replaceActive(run -> run.expiresAtMs() <= nowMs, Run::unlocked);
       tidy();
     }
   }
@@ -309,7 +383,7 @@ final class SharePartition {
   List<Run> deadLetters() {
     return runs.archivingRecords() == 0
         ? List.of()
-        : runs.all().stream()
+        : runs.active().stream()
             .filter(run -> run.state() == DeliveryState.ARCHIVING)
             .filter(run -> run.writeNumber() <= committedWrite)
             .toList();
@@ -319,7 +393,7 @@ final class SharePartition {
   void onDeadLettersWritten(List<Run> asked, long endOffset) {
     for (Run one : asked) {
       for (Run run : runs.within(one.firstOffset(), Math.min(one.endOffset(), endOffset))) {
-        runs.put(finished(run, DeliveryState.ARCHIVED));
+        archive(run);
       }
     }
     tidy();
@@ -347,7 +421,7 @@ final class SharePartition {
 
   Write nextWrite() {
     List<StateBatch> changed =
-        runs.all().stream()
+        runs.active().stream()
             .filter(run -> run.writeNumber() > committedWrite)
             .map(Run::stored)
             .toList();

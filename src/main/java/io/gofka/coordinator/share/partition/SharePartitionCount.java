@@ -4,23 +4,31 @@ import io.gofka.common.HeapShare;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How many share partitions a broker has in memory. Its verticles count together, because all
- * partitions of a group are in one of them. Thread-safe.
+ * How many share partitions a broker has in memory, and how many keys of their records. Its
+ * verticles count together, because all partitions of a group are in one of them. Thread-safe.
  */
 public final class SharePartitionCount {
   /** A share partition with its shells and a few runs of records. */
   private static final int BYTES = 1_500;
 
+  /** A record in {@code KeyQueues} with a key of its own, and a finished record beside it. */
+  private static final int KEY_BYTES = 180;
+
   private final int limit;
+  private final int keyLimit;
+  private final AtomicInteger keys = new AtomicInteger();
   private final AtomicInteger count = new AtomicInteger();
 
-  SharePartitionCount(int limit) {
+  SharePartitionCount(int limit, int keyLimit) {
+    this.keyLimit = keyLimit;
     this.limit = limit;
   }
 
-  /** With a limit that follows the heap of this process. */
+  /** With limits that follow the heap of this process. */
   public SharePartitionCount() {
-    this(HeapShare.SHARE_PARTITIONS.count(HeapShare.HEAP_BYTES, BYTES));
+    this(
+        HeapShare.SHARE_PARTITIONS.count(HeapShare.HEAP_BYTES, BYTES),
+        HeapShare.SHARE_KEYS.count(HeapShare.HEAP_BYTES, KEY_BYTES));
   }
 
   /** False, and nothing is counted, when there are too many. */
@@ -30,5 +38,14 @@ public final class SharePartitionCount {
 
   void remove() {
     count.decrementAndGet();
+  }
+
+  /** Negative if the limit is exceeded. */
+  int keysLeft() {
+    return keyLimit - keys.get();
+  }
+
+  void addKeys(int more) {
+    keys.addAndGet(more);
   }
 }

@@ -140,6 +140,13 @@ final class SharePartitionShell {
             .isPresent();
   }
 
+  /** See {@link SharePartition#maxWaitMs}. */
+  long maxWaitMs(String memberId) {
+    return loaded
+        .map(state -> state.core().maxWaitMs(memberId, broker.lockTimeMs()))
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** Records may have become available. */
   void offerSoon() {
     if (!offerDue && !waiting.isEmpty()) {
@@ -169,24 +176,33 @@ final class SharePartitionShell {
    */
   Future<Optional<ReservedRecordsShell>> acquire(String memberId, Allowance allowance) {
     LoadedPartitionShell state = loaded.orElseThrow();
+    reading = true;
+    var reserved =
+        rules().keyOrder()
+            ? new OrderedReadShell(broker, this, state, allowance).acquire(memberId)
+            : readUnordered(state, memberId, allowance);
+    return reserved.andThen(
+        done -> {
+          reading = false;
+          offerSoon();
+          if (done.succeeded() && done.result().isPresent()) {
+            lastServedTurn = broker.nextTurn();
+          }
+        });
+  }
+
+  private Future<Optional<ReservedRecordsShell>> readUnordered(
+      LoadedPartitionShell state, String memberId, Allowance allowance) {
     long offset = state.core().nextOffset();
     IsolationLevel isolation = rules().isolationLevel();
-    reading = true;
     return log.read(offset, log.bytesFor(allowance), isolation)
-        .andThen(
-            done -> {
-              reading = false;
-              offerSoon();
-            })
         .map(
             read -> {
               try {
-                if (dropped || isolation != rules().isolationLevel()) {
+                if (dropped || isolation != rules().isolationLevel() || rules().keyOrder()) {
                   return Optional.empty();
                 }
-                var reserved = state.reserve(memberId, offset, read, allowance);
-                reserved.ifPresent(records -> lastServedTurn = broker.nextTurn());
-                return reserved;
+                return state.reserve(memberId, offset, read, allowance);
               } finally {
                 read.records().release();
               }

@@ -2,6 +2,7 @@ package io.gofka.coordinator.share.partition;
 
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_KEY_ORDER;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS;
 import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
@@ -31,6 +32,7 @@ record ShareRules(
     int maxRecordLocks,
     int firstBackoffMs,
     int maxBackoffMs,
+    boolean keyOrder,
     boolean allowsRenew,
     IsolationLevel isolationLevel,
     String autoOffsetReset,
@@ -44,6 +46,7 @@ record ShareRules(
         config.get(SHARE_PARTITION_MAX_RECORD_LOCKS),
         config.get(GOFKA_SHARE_RETRY_BACKOFF_MS),
         config.get(GOFKA_SHARE_RETRY_BACKOFF_MAX_MS),
+        config.get(GOFKA_SHARE_KEY_ORDER),
         config.get(SHARE_RENEW_ACKNOWLEDGE_ENABLE),
         config.get(SHARE_ISOLATION_LEVEL).equals("read_committed")
             ? IsolationLevel.READ_COMMITTED

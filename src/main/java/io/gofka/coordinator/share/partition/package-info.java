@@ -14,6 +14,13 @@
  *
  * <p>{@code message} has the requests.
  *
+ * <h2>The order of keys</h2>
+ *
+ * <p>With {@code gofka.share.key.order}, an {@code OrderedReadShell} takes a fetch's turn. A worker
+ * reads {@code RecordKeys} ahead, {@code KeyQueues} tells which records are the first of their key,
+ * and {@code KeyOrder} bounds the look-ahead and chooses among these records. {@code ChosenBatches}
+ * then encodes the batches for the answer.
+ *
  * <h2>Records that make a member fail</h2>
  *
  * <p>When a member dies, all records that it holds use up a delivery. So that a bad record doesn't

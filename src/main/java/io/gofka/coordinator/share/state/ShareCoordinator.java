@@ -30,9 +30,9 @@ import java.util.function.Supplier;
  * <p>Every answer, also a refusal, waits until all earlier records are committed, because it may
  * rest on them.
  */
-final class ShareCoordinator implements StateMachine<ShareRecord> {
+public final class ShareCoordinator implements StateMachine<ShareRecord> {
   /** A snapshot takes 20 bytes for each, and must fit into a record batch of 1 MiB. */
-  static final int MAX_BATCHES = 40_000;
+  public static final int MAX_BATCHES = 40_000;
 
   /** Tombstones of a deleted topic that are written before waiting for the log. */
   static final int TOMBSTONES_AT_ONCE = 500;

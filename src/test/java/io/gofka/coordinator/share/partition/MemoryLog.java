@@ -14,6 +14,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.function.UnaryOperator;
  */
 final class MemoryLog {
   static final int VALUE_BYTES = 100;
+  private static final int DOWNLOAD_MS = 200;
+  private static final int CACHED_MS = 10_000;
 
   final List<ReadResult.AbortedTransaction> aborted = new ArrayList<>();
   final Map<Integer, Long> epochEnds = new HashMap<>();
@@ -35,6 +38,11 @@ final class MemoryLog {
   long firstUnstableOffset = Long.MAX_VALUE;
   ErrorCode error = ErrorCode.NONE;
   int reads;
+
+  /** Earlier records are in a bucket: a read gets them only for a while after a download. */
+  long firstLocalOffset;
+
+  private long cachedUntilMs;
 
   private final VirtualTime time;
   private final List<RecordBatch> batches = new ArrayList<>();
@@ -56,9 +64,21 @@ final class MemoryLog {
     }
     RecordBatch batch = new RecordBatch(builder.build(), 0);
     batch.assign(endOffset, 0);
+    append(batch);
+  }
+
+  /** The batch begins at the end offset. */
+  void append(RecordBatch batch) {
     batches.add(batch);
-    endOffset += records;
+    endOffset = batch.nextOffset();
     List.copyOf(parked.keySet()).forEach(this::complete);
+  }
+
+  /** Compaction has left this of a batch. */
+  void replace(long baseOffset, List<RecordBatch> rest) {
+    batches.removeIf(batch -> batch.baseOffset() == baseOffset);
+    batches.addAll(rest);
+    batches.sort(Comparator.comparingLong(RecordBatch::baseOffset));
   }
 
   void appendInTransaction(long producerId, int records) {
@@ -87,7 +107,19 @@ final class MemoryLog {
     Promise<List<ReadResult>> later = Promise.promise();
     parked.put(request.readId(), () -> later.complete(List.of(result(request))));
     time.after(request.maxWaitMs(), () -> complete(request.readId()));
+    if (needsDownload(request.partitions().get(0))) {
+      time.after(
+          DOWNLOAD_MS,
+          () -> {
+            cachedUntilMs = time.nowMs() + CACHED_MS;
+            complete(request.readId());
+          });
+    }
     return later.future();
+  }
+
+  private boolean needsDownload(ReadRecords.PartitionRead read) {
+    return read.fetchOffset() < firstLocalOffset && time.nowMs() >= cachedUntilMs;
   }
 
   void complete(long readId) {
@@ -101,7 +133,7 @@ final class MemoryLog {
     boolean inRange = read.fetchOffset() >= startOffset && read.fetchOffset() <= endOffset;
     ErrorCode code = inRange ? error : ErrorCode.OFFSET_OUT_OF_RANGE;
     ByteBuf bytes =
-        code == ErrorCode.NONE
+        code == ErrorCode.NONE && !needsDownload(read)
             ? bytes(read, committed ? stable : endOffset)
             : Unpooled.EMPTY_BUFFER;
     return new ReadResult(

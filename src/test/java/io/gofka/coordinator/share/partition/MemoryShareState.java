@@ -31,6 +31,27 @@ final class MemoryShareState {
     return offsets.containsKey(offset) ? offsets.get(offset).deliveryCount() : 0;
   }
 
+  boolean isComplete(long offset) {
+    return offset < startOffset
+        || (offsets.containsKey(offset) && offsets.get(offset).deliveryState().isComplete());
+  }
+
+  /** How many batches the coordinator would store. */
+  int rangeCount() {
+    int count = 0;
+    StateBatch last = null;
+    for (StateBatch one : offsets.tailMap(startOffset).values()) {
+      boolean continues =
+          last != null
+              && last.lastOffset() + 1 == one.firstOffset()
+              && last.deliveryState() == one.deliveryState()
+              && last.deliveryCount() == one.deliveryCount();
+      count += continues ? 0 : 1;
+      last = one;
+    }
+    return count;
+  }
+
   StateResult apply(StateOperation operation) {
     if (operation instanceof StateOperation.ReadSummary) {
       return StateResult.of(exists ? state() : ShareState.NONE);

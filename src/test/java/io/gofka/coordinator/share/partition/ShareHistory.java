@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /** What the members of a simulation have seen and done, and the promises about that. */
 final class ShareHistory {
@@ -88,16 +90,24 @@ final class ShareHistory {
     holders.get(offset).removeIf(held -> held.member().equals(member));
   }
 
+  /** Whether a member relies on a lock of this leader, and has not rejected the record. */
+  boolean isHeld(long offset, int leaderEpoch, long nowMs) {
+    return !rejected.contains(offset)
+        && holders.getOrDefault(offset, List.of()).stream()
+            .anyMatch(held -> held.leaderEpoch() == leaderEpoch && held.untilMs() > nowMs);
+  }
+
   void onConfirmed(long offset) {
     countWhenConfirmed.putIfAbsent(offset, state.deliveryCount(offset));
   }
 
   /**
    * @param oneLeader then every stored count has been a delivery
+   * @param isOwed false for the offsets that have no record to deliver
    */
-  void checkAllDone(long endOffset, boolean oneLeader) {
+  void checkAllDone(long endOffset, boolean oneLeader, LongPredicate isOwed) {
     assertEquals(endOffset, state.startOffset, "the group has reached the end");
-    for (long offset = 0; offset < endOffset; offset++) {
+    for (long offset : LongStream.range(0, endOffset).filter(isOwed).toArray()) {
       String story = offset + " with the deliveries " + counts.get(offset);
       assertTrue(accepted.contains(offset) || deadLetters.contains(offset), story + " is lost");
       if (deadLetters.contains(offset) && !rejected.contains(offset)) {

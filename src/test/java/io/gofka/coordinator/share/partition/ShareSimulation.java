@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -33,11 +34,17 @@ import java.util.stream.Stream;
 final class ShareSimulation {
   private static final int LOCK_MS = 15_000;
   private static final int FAULTS_MS = 120_000;
-  private static final int MAX_CALM_MS = 1_200_000;
+  private static final int MAX_CALM_MS = 6_000_000;
   private static final List<AcknowledgeRecords.Type> CHOICES =
       Stream.of("ACCEPT", "ACCEPT", "ACCEPT", "RELEASE", "RELEASE", "REJECT", "RENEW")
           .map(AcknowledgeRecords.Type::valueOf)
           .toList();
+
+  enum Records {
+    WITHOUT_KEYS,
+    /** See {@link KeyOrderWorkload}. */
+    IN_KEY_ORDER
+  }
 
   /** One life of a broker in one leader epoch. */
   private record Leader(ShareGroupsShell broker, int epoch) {}
@@ -49,6 +56,7 @@ final class ShareSimulation {
   private final List<Throwable> violations = new ArrayList<>();
   private final Random random;
   private final ShareHistory history;
+  private final Optional<KeyOrderWorkload> keyed;
   private final boolean oneLeader;
   private long lastAcquireId;
   private boolean stopped;
@@ -56,7 +64,7 @@ final class ShareSimulation {
   /**
    * @param backoffMs after the first delivery; 0 for none
    */
-  ShareSimulation(long seed, int backoffMs) {
+  ShareSimulation(long seed, int backoffMs, Records records) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     oneLeader = seed % 3 == 0;
     int limit = 2 + random.nextInt(4);
@@ -71,13 +79,25 @@ final class ShareSimulation {
     world.settings.put("errors.deadletterqueue.topic.name", "dlq.jobs");
     world.coordinator = this::coordinate;
     world.deadLetterTopic = this::takeDeadLetters;
-    leaders.add(new Leader(world.start(1), 0));
+    keyed =
+        records == Records.IN_KEY_ORDER
+            ? Optional.of(new KeyOrderWorkload(world, random, history))
+            : Optional.empty();
+    startLeader(1);
+  }
+
+  private void startLeader(int brokerId) {
+    keyed.ifPresent(workload -> workload.onSettingsKnown(leaders.size()));
+    leaders.add(new Leader(world.start(brokerId), leaders.size()));
   }
 
   void run() {
     List.of("a", "b", "c").forEach(member -> fetch(member, List.of()));
     while (hasFaults()) {
-      log.append(1 + random.nextInt(12));
+      Leader leader = leaders.get(leaders.size() - 1);
+      keyed.ifPresentOrElse(
+          workload -> workload.step(leader.broker(), leader.epoch()),
+          () -> log.append(1 + random.nextInt(12)));
       if (!oneLeader && random.nextInt(6) == 0) {
         changeLeader();
       }
@@ -89,7 +109,10 @@ final class ShareSimulation {
     stopped = true;
     time.pass(2 * LOCK_MS);
     assertEquals(List.of(), violations);
-    history.checkAllDone(log.endOffset, oneLeader);
+    history.checkAllDone(
+        log.endOffset,
+        oneLeader,
+        offset -> keyed.map(workload -> workload.isOwed(offset)).orElse(true));
     assertEquals(0, log.unreleasedBuffers());
   }
 
@@ -110,7 +133,7 @@ final class ShareSimulation {
     int brokerId = leaders.size() % 2 + 1;
     world.elect(brokerId);
     history.electionsMs.put(leaders.size(), time.nowMs());
-    leaders.add(new Leader(world.start(brokerId), leaders.size()));
+    startLeader(brokerId);
     ImageChange news = world.metadata();
     time.after(random.nextInt(20_000), () -> old.onMetadataChanged(news));
   }
@@ -233,6 +256,7 @@ final class ShareSimulation {
     TreeMap<Long, Held> next = new TreeMap<>();
     renewed.forEach(held -> next.put(held.offset(), held));
     for (AcquireRecords.Result result : reply.results()) {
+      keyed.ifPresent(workload -> workload.onAnswer(result, leader.epoch()));
       result.records().release();
       for (AcquireRecords.Range range : result.acquired()) {
         for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {

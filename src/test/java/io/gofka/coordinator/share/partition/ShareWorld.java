@@ -51,6 +51,8 @@ final class ShareWorld extends Bus {
   Function<WriteDeadLetters, Future<Long>> deadLetterTopic =
       request -> Future.failedFuture("no dead letters are expected");
 
+  SharePartitionCount memory = new SharePartitionCount();
+
   private int leader = 1;
   private int leaderEpoch;
 
@@ -61,9 +63,7 @@ final class ShareWorld extends Bus {
 
   /** A broker that has just started. */
   ShareGroupsShell start(int brokerId) {
-    var broker =
-        new BrokerShell(
-            time, this, brokerId, SHARDS, BrokerConfig.DEFAULTS, time, new SharePartitionCount());
+    var broker = new BrokerShell(time, this, brokerId, SHARDS, BrokerConfig.DEFAULTS, time, memory);
     broker.onImage(metadata().image());
     return new ShareGroupsShell(broker);
   }

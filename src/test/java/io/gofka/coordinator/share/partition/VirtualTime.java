@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** One thread's timers and clock, for tests that decide when time passes. */
 final class VirtualTime implements Loop {
@@ -19,6 +20,9 @@ final class VirtualTime implements Loop {
   private static final int MAX_ACTIONS_AT_ONCE = 100_000;
 
   private record Timer(long atMs, long id, Runnable action) {}
+
+  /** How long a worker takes. */
+  IntSupplier workMs = () -> 0;
 
   private final PriorityQueue<Timer> timers =
       new PriorityQueue<>(Comparator.comparingLong(Timer::atMs).thenComparingLong(Timer::id));
@@ -66,7 +70,17 @@ final class VirtualTime implements Loop {
 
   @Override
   public <T> void work(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-    throw new UnsupportedOperationException("share partitions have no workers");
+    Runnable action =
+        () -> {
+          T result;
+          try {
+            result = work.call();
+          } catch (Exception bug) {
+            throw new AssertionError(bug);
+          }
+          done.accept(result);
+        };
+    timers.add(new Timer(nowMs + workMs.getAsInt(), nextId++, action));
   }
 
   @Override

@@ -132,7 +132,9 @@ public final class ClientConnection extends ConnectionOptions {
     } catch (IllegalArgumentException wrong) { // The client says so of names and settings.
       throw mistake(Sentences.begin(wrong.getMessage()));
     } catch (RuntimeException failure) {
-      return fail(error(failure));
+      CommandError error = error(failure);
+      checkName(error);
+      return fail(error);
     }
   }
 

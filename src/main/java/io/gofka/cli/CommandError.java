@@ -8,12 +8,15 @@ import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.SettingValues;
 import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -126,12 +129,20 @@ public record CommandError(String code, List<String> lines, String hint) {
   /** Brokers often refuse a request with nothing but the code. */
   private static String withRemedy(String code, String message) {
     if (!code.endsWith("_AUTHORIZATION_FAILED")) {
-      return message;
+      return withUnits(message);
     }
     return message
         + (message.endsWith(".") ? "" : ".")
         + " The user lacks a permission. An administrator sees why with 'gofka acls check', and"
         + " can give it with 'gofka acls allow' unless an ACL denies it.";
+  }
+
+  /** Brokers take only numbers; the command line reads units. */
+  private static String withUnits(String message) {
+    Matcher refusal =
+        Pattern.compile("Invalid value (.+?) for configuration (\\S+):").matcher(message);
+    String hint = refusal.find() ? SettingValues.unitHint(refusal.group(2), refusal.group(1)) : "";
+    return hint.isEmpty() ? message : message.replaceFirst("\\.$", "") + hint;
   }
 
   private static String kind(GofkaException failure) {

@@ -3,14 +3,13 @@ package io.gofka.cli;
 import io.gofka.common.ShellCommand;
 import io.gofka.common.SimilarName;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +18,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Explains a mistake in a command line, and suggests what was probably meant. */
 final class CommandLineMistake {
-  private static final Set<String> CHOOSE_CLUSTER = Set.of("-b", "--profile");
+  private static final int MAX_GUESSES = 2;
+  private static final int MIN_SIMILAR_LETTERS = 4;
+
+  /** The units of numbers, by their labels in the help. */
+  private static final Map<String, String> UNITS =
+      Map.of("SECONDS", "seconds", "BYTES", "bytes", "MIB", "MiB a second");
+
   private static final Pattern CONFIGURATION = Pattern.compile(".+\\.(ya?ml|properties|conf)");
 
   /** What Picocli says of a value that isn't one of an enumeration. */
@@ -47,9 +52,16 @@ final class CommandLineMistake {
     }
     return String.valueOf(mistake.getMessage())
             .replaceAll("\\s+", " ")
-            .replaceFirst("is not an? (int|long)$", "is not a whole number")
+            .replaceFirst("is not an? (int|long)$", "is not a whole number" + unit(mistake))
             .replaceFirst("cannot convert ('.*') to (\\w+) \\(.*", "$1 is not a known $2")
         + nodeNumberHint(mistake);
+  }
+
+  private static String unit(ParameterException mistake) {
+    return Optional.ofNullable(mistake.getArgSpec())
+        .map(argument -> UNITS.get(argument.paramLabel()))
+        .map(unit -> " of " + unit)
+        .orElse("");
   }
 
   /** Alerts and log lines call a node by its name, but commands take its number. */
@@ -60,27 +72,34 @@ final class CommandLineMistake {
         : "";
   }
 
+  /** A guess needs a long option: all short options are one letter apart. */
   private static String unknownOption(CommandLine command, String name) {
     String unknown = "Unknown option: '" + name + "'";
-    Optional<String> hint = KafkaHabits.hint(name);
-    if (hint.isPresent()) {
-      return unknown + "; " + hint.get();
-    }
-    if (command.getCommandSpec().parent() == null && CHOOSE_CLUSTER.contains(name)) {
-      return unknown
-          + "; write it after the command, as in "
-          + ShellCommand.of("gofka topics").followedBy(name).inQuotes();
-    }
     Collection<String> options = command.getCommandSpec().optionsMap().keySet();
-    Optional<String> near = nearest(options, name);
+    Optional<String> near = nearest(options, name.matches("-\\w{3,}") ? "-" + name : name);
     if (near.isPresent()) {
       return unknown + "; did you mean '" + near.get() + "'?";
     }
-    return commands(root(command)).entrySet().stream()
-        .filter(other -> other.getValue().getCommandSpec().optionsMap().containsKey(name))
-        .map(other -> unknown + "; it belongs to '" + other.getKey() + "'")
-        .findFirst()
-        .orElse(unknown);
+    boolean isRoot = command.getParent() == null;
+    List<String> owners =
+        command.getSubcommands().values().stream()
+            .filter(below -> !isRoot || isServer(below))
+            .filter(below -> below.getCommandSpec().optionsMap().containsKey(name))
+            .map(below -> below.getCommandSpec().qualifiedName())
+            .distinct()
+            .toList();
+    if (owners.size() == 1 && name.startsWith("--")) {
+      return unknown + "; it belongs to '" + owners.get(0) + "'";
+    }
+    return isRoot && isOptionOf(command.getSubcommands().get("brokers"), name)
+        ? unknown
+            + "; give a command too, as in "
+            + ShellCommand.of("gofka topics").followedBy(name).inQuotes()
+        : unknown;
+  }
+
+  private static boolean isOptionOf(CommandLine command, String name) {
+    return command.getCommandSpec().optionsMap().containsKey(name);
   }
 
   private static String unknownArgument(CommandLine command, String argument, String otherwise) {
@@ -106,12 +125,29 @@ final class CommandLineMistake {
             + call(ShellCommand.of("gofka"), above.getCommandSpec())
                 .followedBy("%s", name)
                 .inQuotes();
-    return nearestCommand(above, name)
-        .or(() -> nearestCommand(root(above), name))
-        .map(near -> unknown + "; did you mean '" + near + "'?")
-        .orElseGet(
-            () ->
-                unknown + "; available are " + String.join(", ", above.getSubcommands().keySet()));
+    String word = name.toLowerCase(Locale.ROOT);
+    List<String> meant =
+        nearest(above.getSubcommands().keySet(), word)
+            .map(near -> List.of(above.getSubcommands().get(near)))
+            .orElseGet(() -> above.getParent() == null ? subcommandsNamed(above, word) : List.of())
+            .stream()
+            .map(it -> "'" + it.getCommandSpec().qualifiedName() + "'")
+            .toList();
+    if (meant.size() > MAX_GUESSES) {
+      return unknown + "; say of what, as in " + meant.get(0);
+    }
+    if (!meant.isEmpty()) {
+      return unknown + "; did you mean " + String.join(" or ", meant) + "?";
+    }
+    return above.getParent() == null
+        ? unknown
+        : unknown + "; available are " + String.join(", ", above.getSubcommands().keySet());
+  }
+
+  private static List<CommandLine> subcommandsNamed(CommandLine root, String name) {
+    return root.getSubcommands().values().stream()
+        .flatMap(command -> Stream.ofNullable(command.getSubcommands().get(name)))
+        .toList();
   }
 
   /** The program with the names that lead to a command. */
@@ -121,32 +157,15 @@ final class CommandLineMistake {
         : call(program, command.parent()).followedBy("%s", command.name());
   }
 
-  private static Optional<String> nearestCommand(CommandLine above, String name) {
-    Map<String, CommandLine> commands = commands(above);
-    Map<String, String> byName = new LinkedHashMap<>();
-    commands.forEach(
-        (qualified, command) -> byName.putIfAbsent(command.getCommandName(), qualified));
-    return nearest(byName.keySet(), name.toLowerCase(Locale.ROOT)).map(byName::get);
-  }
-
-  /** The name that begins with the given one, or else the most similar one. */
+  /** The only name that begins with the given name, or else a similar name that isn't short. */
   private static Optional<String> nearest(Collection<String> candidates, String name) {
+    int letters = name.replace("-", "").length();
     List<String> longer = candidates.stream().filter(other -> other.startsWith(name)).toList();
-    boolean abbreviated = !longer.isEmpty() && name.replace("-", "").length() > 1;
-    return abbreviated ? Optional.of(longer.get(0)) : SimilarName.among(candidates, name);
-  }
-
-  /** All commands below one, by their full names. */
-  private static Map<String, CommandLine> commands(CommandLine above) {
-    Map<String, CommandLine> commands = new LinkedHashMap<>();
-    for (CommandLine command : above.getSubcommands().values()) {
-      commands.put(command.getCommandSpec().qualifiedName(), command);
-      commands.putAll(commands(command));
+    if (letters > 1
+        && !longer.isEmpty()
+        && longer.stream().allMatch(it -> it.startsWith(longer.get(0)))) {
+      return Optional.of(longer.get(0));
     }
-    return commands;
-  }
-
-  private static CommandLine root(CommandLine command) {
-    return command.getCommandSpec().root().commandLine();
+    return letters < MIN_SIMILAR_LETTERS ? Optional.empty() : SimilarName.among(candidates, name);
   }
 }

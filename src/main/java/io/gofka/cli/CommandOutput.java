@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The options that say what a command prints, and how it tells of mistakes and failures. */
 public class CommandOutput {
@@ -172,6 +173,27 @@ public class CommandOutput {
   /** A mistake in the command line that Picocli can't see. */
   public final ParameterException mistake(String message) {
     return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** The same for a word that may be another tool's word for a subcommand. */
+  public final ParameterException unknownWord(String message) {
+    return new UnmatchedArgumentException(spec.commandLine(), message);
+  }
+
+  /**
+   * @throws MissingName if the error is about a name in the place of a subcommand
+   */
+  final void checkName(CommandError error) {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    if (parsed != null && spec.parent() != null && !spec.subcommands().isEmpty()) {
+      Optional<String> name =
+          parsed.matchedPositionals().stream()
+              .flatMap(it -> it.originalStringValues().stream())
+              .findFirst();
+      if (name.isPresent() && MissingName.isAbout(error, name.get())) {
+        throw new MissingName(spec.commandLine(), this, error, name.get());
+      }
+    }
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.gofka.cli;
 
-import io.gofka.common.ShellCommand;
 import io.gofka.node.config.ServerOptions;
 import java.io.PrintWriter;
 import java.util.List;
@@ -13,10 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The command line. Exit codes: 0 success, 1 error of the configuration, the machine or the
@@ -52,12 +49,12 @@ public final class GofkaCommand implements Callable<Integer> {
   /** Returned by {@link #run} when a server continues to run in the background. */
   public static final int RUNNING = -1;
 
-  private static final int USAGE = 2;
-
-  /** More columns than any usage line has, so that Picocli doesn't wrap it within a word. */
-  private static final int ONE_LINE = 1_000;
+  static final int USAGE = 2;
 
   private final ServerRunner runner;
+
+  /** Whether the line was valid, so that its command has been called. */
+  private boolean hasBegun;
 
   @Option(
       names = {"-V", "--version"},
@@ -77,31 +74,39 @@ public final class GofkaCommand implements Callable<Integer> {
    */
   public static int run(ServerRunner runner, PrintWriter out, PrintWriter errors, String... args) {
     Terminal err = Terminal.of(errors);
-    List<String> words;
+    List<String> typed;
     try {
-      words = KafkaHabits.translate(Arguments.asTyped(List.of(args)));
+      typed = Arguments.asTyped(List.of(args));
     } catch (IllegalArgumentException garbled) {
       new CommandError(CommandError.USAGE, garbled.getMessage())
           .print(err, List.of(args).contains(CommandError.JSON_OPTION));
       return USAGE;
     }
+    List<String> words = KafkaHabits.translate(typed);
     CommandLine line = commandLine(runner, out, err, words);
     line.setParameterExceptionHandler(
-        (mistake, given) -> {
-          // Only all commands together show what was probably meant.
-          CommandLine whole = commandLine(runner, out, err, CommandList.names());
-          whole.setParameterExceptionHandler((same, again) -> explain(same, err, words));
-          return mistake instanceof UnmatchedArgumentException
-              ? whole.execute(given)
-              : explain(mistake, err, words);
-        });
-    int code = line.execute(words.toArray(String[]::new));
+        (mistake, given) ->
+            wrongLine(runner, out, err)
+                .answer(mistake, typed, line.<GofkaCommand>getCommand().hasBegun));
+    boolean asksForHelpOnUnknownCommand =
+        words.contains("--help")
+            && !words.get(0).startsWith("-")
+            && !line.getSubcommands().containsKey(words.get(0));
+    int code =
+        asksForHelpOnUnknownCommand
+            ? wrongLine(runner, out, err).showHelp(typed)
+            : line.execute(words.toArray(String[]::new));
     // A writer hides errors. Nobody misses what wasn't written into a closed pipe.
     if (code == 0 && out.checkError() && !StandardStreams.isPipe()) {
       err.println("The output can't be written.");
       return ServerRunner.FAILURE;
     }
     return code;
+  }
+
+  /** Only all commands together show what was probably meant. */
+  private static WrongLine wrongLine(ServerRunner runner, PrintWriter out, Terminal err) {
+    return new WrongLine(() -> commandLine(runner, out, err, CommandList.names()), err);
   }
 
   static CommandLine commandLine(
@@ -124,9 +129,11 @@ public final class GofkaCommand implements Callable<Integer> {
 
   private static int execute(ParseResult parsed) {
     CommandLine root = parsed.commandSpec().commandLine();
+    root.<GofkaCommand>getCommand().hasBegun = true;
     Terminal out = Terminal.of(root.getOut());
     List<CommandLine> commands = parsed.asCommandLineList();
     if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+      CommandGroups.addTo(root);
       root.setOut(out.withColours());
     } else if (commands.stream()
         .anyMatch(it -> it.getParseResult().matchedOptionValue(CommandError.JSON_OPTION, false))) {
@@ -151,26 +158,6 @@ public final class GofkaCommand implements Callable<Integer> {
     for (CommandLine below : Set.copyOf(command.getSubcommands().values())) {
       addHelp(below);
     }
-  }
-
-  private static int explain(ParameterException mistake, Terminal err, List<String> words) {
-    String message = CommandLineMistake.describe(mistake);
-    if (words.contains(CommandError.JSON_OPTION)) {
-      new CommandError(CommandError.USAGE, message).print(err, true);
-      return USAGE;
-    }
-    CommandLine where = mistake.getCommandLine();
-    err.println(message);
-    where.setUsageHelpWidth(ONE_LINE);
-    err.withColours().println(oneLine(where.getHelp().fullSynopsis()).strip());
-    ShellCommand command = CommandLineMistake.call(ProgramFile.command(), where.getCommandSpec());
-    err.println("Try " + command.followedBy("--help").inQuotes() + ".");
-    err.flush();
-    return USAGE;
-  }
-
-  private static String oneLine(String message) {
-    return String.valueOf(message).replaceAll("\\s+", " ");
   }
 
   @Override

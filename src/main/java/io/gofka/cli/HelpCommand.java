@@ -32,6 +32,9 @@ public final class HelpCommand implements Callable<Integer> {
       }
       command = below;
     }
+    if (command.getParent() == null) {
+      CommandGroups.addTo(command);
+    }
     command.usage(Terminal.of(spec.commandLine().getOut()).withColours());
     return 0;
   }

@@ -75,36 +75,6 @@ final class KafkaHabits {
                   "--reset-offsets", "reset"),
           "configs", Map.of("--add-config", "set", "--delete-config", "unset"));
 
-  private static final String KEYS = "write --key-separator TEXT instead";
-  private static final String ELECTION =
-      "write only --without NODE, which names the replicas that are given up";
-  private static final String PASSWORD =
-      "other users can see arguments, so give --password-file FILE, or set GOFKA_PASSWORD";
-
-  /** What has no equal here, with what to write instead. */
-  private static final Map<String, String> HINTS =
-      Map.of(
-          "--property",
-          KEYS,
-          "--reader-property",
-          KEYS,
-          "--formatter-property",
-          KEYS,
-          "--zookeeper",
-          "write --bootstrap HOST:PORT instead",
-          "--broker-list",
-          "write --bootstrap HOST:PORT instead",
-          "--timeout-ms",
-          "write --timeout SECONDS instead",
-          "--by-duration",
-          "write --to 1h instead",
-          "--shift-by",
-          "write --to +10 or --to -10 instead",
-          "--unclean",
-          ELECTION,
-          "--password",
-          PASSWORD);
-
   private KafkaHabits() {}
 
   static List<String> translate(List<String> words) {
@@ -166,10 +136,5 @@ final class KafkaHabits {
       translated.add("--dry-run");
     }
     return List.copyOf(translated);
-  }
-
-  /** What to write instead of an option of Kafka's tools that this command line doesn't have. */
-  static Optional<String> hint(String option) {
-    return Optional.ofNullable(HINTS.get(option));
   }
 }

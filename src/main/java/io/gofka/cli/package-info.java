@@ -2,6 +2,9 @@
  * The command line. {@link GofkaCommand} reads it, {@link CommandList} has all commands, whose
  * classes are in the folders below; {@link ServerRunner} starts a node and stops it on a signal.
  *
+ * <p>{@link WrongLine} answers a line with a mistake, and asks {@code habit} what it means to a
+ * user of another tool.
+ *
  * <p>Every command about a cluster has a {@link ClientConnection}, which gives it a client, waits
  * for answers, and turns failures into sentences and exit codes. {@link PlanOptions} ask before
  * something is done that can't be undone.

@@ -25,7 +25,10 @@ final class TerminalRules {
 
   @ArchTest
   static final ArchRule UNFILTERED_TEXT =
-      only("GofkaCommand|HelpCommand", "Terminal\\.withColours", "only the help has colours");
+      only(
+          "GofkaCommand|HelpCommand|WrongLine",
+          "Terminal\\.withColours",
+          "only the help has colours");
 
   private TerminalRules() {}
 

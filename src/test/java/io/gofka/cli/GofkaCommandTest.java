@@ -171,9 +171,9 @@ class GofkaCommandTest {
           servr             | There is no command 'gofka servr'; did you mean 'gofka server'?
           Serv              | There is no command 'gofka Serv'; did you mean 'gofka server'?
           balance           | There is no command 'gofka balance'; did you mean 'gofka cluster balance'?
-          foo               | There is no command 'gofka foo'; available are server, produce, consume, topics, records, schemas, groups, transactions, streams, mirror, backup, tiered, configs, users, user-groups, acls, quotas, export, diff, apply, perf, profiles, login, logout, completion, cluster, brokers, dashboard, doctor, metadata, set-aside, scrub, certs, kubernetes, dev, demo, chaos, version, help
+          foo               | There is no command 'gofka foo'
           produce           | Missing required parameter: 'TOPIC'
-          reset             | There is no command 'gofka reset'; did you mean 'gofka groups reset'?
+          reset             | There is no command 'gofka reset'; did you mean 'gofka groups reset' or 'gofka streams reset'?
           records delete t --before=soon | --before takes earliest, latest, an offset such as 4711, an age such as 1h, or a time such as 2026-01-01T09:14 or @1767258840000 (milliseconds since 1970); not 'soon'
           consume t --zookeeper=x | Unknown option: '--zookeeper'; write --bootstrap HOST:PORT instead
           consume t --csv --format=%s | --csv and --format don't go together: leave one out
@@ -188,12 +188,12 @@ class GofkaCommandTest {
           help cluster x    | There is no command 'gofka cluster x'; available are add-controller, remove-controller, remove, balance, elect-leaders, help
           a.yaml            | Unexpected argument: 'a.yaml'; did you mean 'gofka server --config a.yaml'?
           server a.properties | Unexpected argument: 'a.properties'; did you mean 'gofka server --config a.properties'?
-          -b a:1 topics     | Unknown option: '-b'; write it after the command, as in 'gofka topics -b'
+          -b a:1            | Unknown option: '-b'; give a command too, as in 'gofka topics -b'
           --foo             | Unknown option: '--foo'
           --config=x        | Unknown option: '--config'; it belongs to 'gofka server'
           brokers --boot x  | Unknown option: '--boot'; did you mean '--bootstrap'?
           brokers --timout=1 | Unknown option: '--timout'; did you mean '--timeout'?
-          brokers --timeout=x | Invalid value for option '--timeout': 'x' is not a whole number
+          brokers --timeout=x | Invalid value for option '--timeout': 'x' is not a whole number of seconds
           cluster remove gofka-3 | Invalid value for positional parameter at index 0 (NODE): 'gofka-3' is not a whole number; 'gofka cluster' shows each node's number beside its name
           cluster remove-controller gofka-3 | Invalid value for positional parameter at index 0 (NODE): 'gofka-3' is not a whole number; 'gofka cluster' shows each node's number beside its name
           server --config   | Missing required parameter for option '--config' (FILE)
@@ -232,6 +232,16 @@ class GofkaCommandTest {
     assertEquals("", err.toString());
     boolean version = Set.of("--version", "version", "-V").contains(arguments);
     assertTrue(out.toString().startsWith(version ? "gofka " : "Usage: gofka"), out.toString());
+  }
+
+  @Test
+  void helpListsEachCommandOnceUnderItsTask() {
+    run(Map.of(), "--help");
+    assertTrue(out.toString().matches("(?s).*\\RStart a cluster:\\R  server .*"), out.toString());
+    for (String name : CommandList.names()) {
+      assertEquals(
+          1, out.toString().lines().filter(it -> it.startsWith("  " + name + " ")).count(), name);
+    }
   }
 
   @Test

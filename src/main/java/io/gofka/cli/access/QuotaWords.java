@@ -1,6 +1,7 @@
 package io.gofka.cli.access;
 
 import io.gofka.cli.text.Bytes;
+import io.gofka.common.SettingValues;
 import io.gofka.common.Units;
 import io.gofka.tools.admin.Quota;
 import java.math.BigDecimal;
@@ -53,7 +54,12 @@ record QuotaWords(Map<String, Optional<String>> entity, List<String> limits) {
           value.orElseThrow(
               () ->
                   new IllegalArgumentException(
-                      "A limit is written NAME=NUMBER, not '" + limit + "'")));
+                      "A limit is written NAME=NUMBER, not '"
+                          + limit
+                          + "'"
+                          + (parts.length == 2
+                              ? SettingValues.unitHint(parts[0], parts[1])
+                              : ""))));
     }
     if (values.isEmpty()) {
       throw new IllegalArgumentException("Name a limit, such as producer_byte_rate=1MiB");

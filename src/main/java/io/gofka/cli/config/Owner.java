@@ -36,7 +36,7 @@ final class Owner {
 
   ConfigResource resource(ClientConnection connection) {
     if (kind == null || name == null) {
-      throw connection.mistake(
+      throw connection.unknownWord(
           "Name a topic, group or broker, for instance 'topic orders' or 'broker 1'");
     }
     return switch (kind) {
@@ -44,7 +44,7 @@ final class Owner {
       case "group", "groups" -> ConfigResource.group(name);
       case "broker", "brokers" -> broker(connection);
       default ->
-          throw connection.mistake(
+          throw connection.unknownWord(
               "'"
                   + kind
                   + "' has no settings; write for instance "

@@ -15,6 +15,7 @@ import io.gofka.tools.admin.Tools;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Writes a range into the target topic, and says what the topic holds if that fails. */
 final class CopyRun {
@@ -39,10 +40,20 @@ final class CopyRun {
   }
 
   /** Returns the number of records. */
-  long copy(WholeRange range, Consumer<KafkaRecord<byte[], byte[]>> check)
+  long copy(
+      WholeRange range,
+      Predicate<KafkaRecord<byte[], byte[]>> isWanted,
+      Consumer<KafkaRecord<byte[], byte[]>> check)
       throws InterruptedException {
+    Consumer<KafkaRecord<byte[], byte[]>> copyIfWanted =
+        record -> {
+          if (isWanted.test(record)) {
+            check.accept(record);
+            sender().send(record);
+          }
+        };
     try {
-      if (!range.read(check.andThen(record -> sender().send(record)))) {
+      if (!range.read(copyIfWanted)) {
         throw new GofkaException.Refused("The command was stopped", "STOPPED");
       }
     } catch (RuntimeException failure) {

@@ -2,6 +2,7 @@ package io.gofka.cli.copy;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.consume.StrictFilter;
 import io.gofka.cli.consume.WholeRange;
 import io.gofka.cli.copy.CopiedSettings.Distance;
 import io.gofka.cli.record.Compression;
@@ -19,7 +20,9 @@ import io.gofka.client.TopicDescription;
 import io.gofka.client.value.Place;
 import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.inspect.RecordFilter;
 import io.vertx.core.json.JsonObject;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +80,18 @@ public final class CopyTopic implements Callable<Integer> {
   private String to = "latest";
 
   @Option(
+      names = "--filter",
+      paramLabel = "CONDITION",
+      description = "Only the records for which this holds, as in 'gofka consume'.")
+  private String filter = "";
+
+  @Option(
+      names = {"-s", "--search"},
+      paramLabel = "WORDS",
+      description = "Only the records with all these words, as in 'gofka consume'.")
+  private String search = "";
+
+  @Option(
       names = {"-p", "--partitions"},
       paramLabel = "N",
       description =
@@ -121,6 +136,8 @@ public final class CopyTopic implements Callable<Integer> {
   /** The source's connection, unless the options name another cluster. */
   private ClientConnection there;
 
+  private RecordFilter chosen;
+
   @Override
   public Integer call() {
     there = targetOptions.connection(connection);
@@ -136,6 +153,7 @@ public final class CopyTopic implements Callable<Integer> {
           "--append leaves the topic as it is: leave out --partitions, --replicas and --config");
     }
     registry.check(connection);
+    chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
     Place start = Place.of(connection.position("--from", from));
     Place end = Place.of(connection.position("--to", to));
     Map<String, Object> properties = new TreeMap<>(compression.property());
@@ -194,7 +212,12 @@ public final class CopyTopic implements Callable<Integer> {
           text, result.put("offsets", range.offsetCount()).put("settings", new JsonObject(all)));
       return 0;
     }
-    long copied = new CopyRun(there, target, plan).copy(range, check(source, target));
+    long copied =
+        new CopyRun(there, target, plan)
+            .copy(
+                range,
+                StrictFilter.of(chosen, connection, registry, source),
+                check(source, target));
     connection.print(
         "%s copied from %s to %s.".formatted(Counts.of(copied, "record"), topic.name(), shownName),
         result.put("copied", copied));

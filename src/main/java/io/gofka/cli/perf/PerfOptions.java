@@ -6,6 +6,7 @@ import io.gofka.cli.ServerRunner;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Fault;
+import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.ErrorCode;
 import io.gofka.tools.admin.Tools;
 import java.io.PrintWriter;
@@ -59,9 +60,17 @@ final class PerfOptions {
     return topic;
   }
 
+  /** The client would refuse such a property with advice for a Java program. */
+  private void requireUsable(String name, String value) {
+    if (ClientBuilder.hasApiInPlaceOf(name, value)) {
+      throw connection.mistake(name + " can't be set for a measurement: leave it out");
+    }
+  }
+
   /** Measures until the load is done or Ctrl-C is pressed, and prints the result. */
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
   int measure(Map<String, String> ownProperties, Partitions needed, Load load) {
+    properties.forEach(this::requireUsable);
     Map<String, String> all = new TreeMap<>(ownProperties);
     all.putAll(properties);
     return connection.use(

@@ -3,24 +3,21 @@ package io.gofka.cli.topic;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.consume.StrictFilter;
 import io.gofka.cli.consume.WholeRange;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
-import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
-import io.gofka.tools.inspect.RecordDecoder;
 import io.gofka.tools.inspect.RecordFilter;
-import io.gofka.tools.inspect.RecordSchemas;
 import io.gofka.tools.letters.DeadLetters;
 import io.gofka.tools.letters.JournalRefused;
 import io.gofka.tools.letters.Letter;
@@ -31,7 +28,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -130,7 +126,7 @@ final class SendBack implements Callable<Integer> {
           OffsetRanges ranges = ranges(kafka, start, end);
           destinations.forEach(name -> TopicLookup.find(connection, kafka, name));
           var letters = new DeadLetters(kafka, topic, repeated, connection.timeout());
-          var wanted = matcher(kafka, chosen);
+          var wanted = StrictFilter.of(chosen, connection, registry, kafka);
           LetterReport plan = preview(letters, new LetterParts(connection, kafka, ranges), wanted);
           if (plan.unrecorded().isPresent() && repeated != Repeat.ALL) {
             return failWithoutJournal(plan.unrecorded().get());
@@ -177,29 +173,6 @@ final class SendBack implements Callable<Integer> {
     TimeAsOffset.refuse(end, ranges.ends().values());
     WholeRange.awaitOpenTransactions(connection, kafka, ranges.ends());
     return ranges;
-  }
-
-  private Predicate<KafkaRecord<byte[], byte[]>> matcher(Gofka kafka, RecordFilter chosen) {
-    if (!chosen.filters()) {
-      return record -> true;
-    }
-    var schemas =
-        new RecordSchemas(
-            () -> registry.find(connection, Tools.of(kafka)),
-            Clock.SYSTEM,
-            connection.timeout().toMillis());
-    RecordDecoder decoder = RecordDecoder.AUTO.with(schemas);
-    return record -> {
-      if (!decoder.isReady(record)) {
-        RegistryOptions.await(decoder.fetch(record));
-      }
-      Optional<Throwable> trouble = schemas.trouble();
-      if (trouble.isPresent()) {
-        throw new GofkaException.Unavailable(
-            "--filter needs schemas. " + RegistryOptions.explain(trouble.get()), null, false);
-      }
-      return chosen.matches(decoder.decode(record));
-    };
   }
 
   private LetterReport preview(

@@ -75,7 +75,12 @@ public final class TopicLookup {
                 () ->
                     SimilarName.among(commands, name)
                         .map(near -> ShellCommand.of("gofka topics %s", near).toString())),
-        "create it with " + ProgramFile.call("topics create %s", name));
+        commands.isEmpty()
+            ? "create it with " + ProgramFile.call("topics create %s", name)
+            : ProgramFile.call("topics")
+                + " lists the topics, and "
+                + ProgramFile.call("topics --help")
+                + " the commands");
   }
 
   static String missingToDelete(String name, List<String> names) {

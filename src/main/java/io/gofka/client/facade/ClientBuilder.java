@@ -167,6 +167,12 @@ public final class ClientBuilder implements Gofka.Builder {
         .anyMatch(property -> property.name().equals(name));
   }
 
+  /** Whether the refusal of this property tells a program what to call instead. */
+  public static boolean hasApiInPlaceOf(String name, String value) {
+    return !OtherProperties.isAlwaysSo(name, value)
+        && OtherProperties.instead(name).filter(it -> it.contains("(")).isPresent();
+  }
+
   /**
    * Checks the properties given so far, for a caller that is about to replace some.
    *

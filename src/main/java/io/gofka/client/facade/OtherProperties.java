@@ -24,9 +24,7 @@ final class OtherProperties {
   private static final Map<String, String> INSTEAD = new LinkedHashMap<>();
 
   static {
-    put(
-        "must have the addresses that Gofka.builder was given, or be left out",
-        "bootstrap.servers");
+    put("must have the addresses that the client was given, or be left out", "bootstrap.servers");
     put(
         "belongs to a topic: Topic.of(name, codec of keys, codec of values)",
         "key.serializer",

@@ -39,7 +39,7 @@ final class Refusals {
               + " has taken the place of this one; give each running process an id of its own";
       case INCONSISTENT_GROUP_PROTOCOL ->
           "it is a share group or a streams group, its members are not consumers, or they use an"
-              + " assignor that this client doesn't know; use queue(...) for a share group, or use"
+              + " assignor that this client doesn't know; join a share group as a queue, or use"
               + " another group name";
       case INVALID_SESSION_TIMEOUT ->
           "the brokers don't accept session.timeout.ms="

@@ -36,12 +36,12 @@ public final class WrongGroupType {
         .findFirst();
   }
 
-  /** What the group is, and what its user can do. */
+  /** What the group is, and what the user of a program or of the command line can do. */
   public static String explain(GroupType actual) {
     String remedy =
         switch (actual) {
-          case CLASSIC, CONSUMER -> "use group(...) instead of queue(...), or use another name";
-          case SHARE -> "use queue(...) instead of group(...), or use another name";
+          case CLASSIC, CONSUMER -> "join it as a consumer group, or use another name";
+          case SHARE -> "join it as a queue, or use another name";
           case STREAMS -> "only its Kafka Streams application can join it, so use another name";
         };
     return "it is a " + actual + " group; " + remedy;

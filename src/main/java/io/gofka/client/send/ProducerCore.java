@@ -190,8 +190,7 @@ final class ProducerCore {
       failUnplaced(
           topic,
           new GofkaException.Refused(
-              "there is no topic " + name + "; Admin.ensureTopic creates it",
-              refused.errorCode().toString()));
+              "there is no topic " + name + "; create it first", refused.errorCode().toString()));
     } else if (!Remedy.isTemporary(refused.errorCode())) {
       failUnplaced(topic, Failures.toUser(cause));
     }

@@ -121,6 +121,16 @@ class CopyTopicTest {
   }
 
   @Test
+  void filterAndSearchChooseTheRecords() {
+    fill("mixed", "");
+
+    assertTells(0, "topics copy mixed chosen --filter offset>=4 --search v1", "2 records copied");
+
+    assertEquals(List.of("k10", "k11"), keys("chosen"));
+    assertTells(2, "topics copy mixed never --filter value>", "--help");
+  }
+
+  @Test
   void rangeIsCopiedOnceUnlessItIsAppended() {
     fill("all", "");
     String copy = "topics copy all part --from 1 --to @1767258840005";

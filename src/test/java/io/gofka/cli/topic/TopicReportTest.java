@@ -122,7 +122,7 @@ class TopicReportTest {
         TopicLookup.missing("creat", names, commands));
     assertEquals(
         "There is no topic 'visits'; create it with 'gofka topics create visits'",
-        TopicLookup.missing("visits", names, commands));
+        TopicLookup.missing("visits", names, Set.of()));
     assertEquals(
         "There is no topic 'visits'; 'gofka topics' lists all",
         TopicLookup.missingToDelete("visits", names));

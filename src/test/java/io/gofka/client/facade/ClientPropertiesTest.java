@@ -75,7 +75,7 @@ class ClientPropertiesTest {
     assertEquals(
         """
         the client can't use these settings:
-          bootstrap.servers must have the addresses that Gofka.builder was given, or be left out""",
+          bootstrap.servers must have the addresses that the client was given, or be left out""",
         assertThrows(IllegalArgumentException.class, builder::connect).getMessage());
   }
 

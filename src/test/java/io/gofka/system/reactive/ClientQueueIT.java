@@ -284,10 +284,10 @@ class ClientQueueIT {
 
     assertStopsWithOneLine(
         kafka.consume(jobs).queue(group),
-        "queue " + group + ": it is a consumer group; use group(");
+        "queue " + group + ": it is a consumer group; join it as a consumer group");
     assertStopsWithOneLine(
         kafka.consume(jobs).group(queue, earliest()),
-        "group " + queue + ": it is a share group; use queue(");
+        "group " + queue + ": it is a share group; join it as a queue");
   }
 
   private void assertStopsWithOneLine(ConsumerBuilder<?> wrong, String start) {

@@ -2,6 +2,7 @@ package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.HiddenItems;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.Sentences;
@@ -72,16 +73,20 @@ public final class GroupsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            if (withLag) {
-              return printWithLag(connection, kafka);
+            int exitCode = withLag ? printWithLag(connection, kafka) : print(connection, kafka);
+            if (!onlyNames) {
+              HiddenItems.warnOfGroups(connection, kafka);
             }
-            List<GroupDetails> groups = connection.awaitKnown(Tools.of(kafka).groups().list());
-            var listing = new Listing<>("groups", groups, group -> GroupReport.json(group, false));
-            return onlyNames
-                ? listing.printNames(connection, group -> Stream.of(group.name()))
-                : listing.printTable(
-                    connection, GroupReport::printList, "There are no consumer groups.");
+            return exitCode;
           });
+    }
+
+    private int print(ClientConnection connection, Gofka kafka) {
+      List<GroupDetails> groups = connection.awaitKnown(Tools.of(kafka).groups().list());
+      var listing = new Listing<>("groups", groups, group -> GroupReport.json(group, false));
+      return onlyNames
+          ? listing.printNames(connection, group -> Stream.of(group.name()))
+          : listing.printTable(connection, GroupReport::printList, "There are no consumer groups.");
     }
 
     private static int printWithLag(ClientConnection connection, Gofka kafka) {

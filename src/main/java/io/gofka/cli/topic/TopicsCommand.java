@@ -2,6 +2,7 @@ package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.HiddenItems;
 import io.gofka.cli.Listing;
 import io.gofka.cli.ProgramFile;
 import io.gofka.cli.StandardStreams;
@@ -152,9 +153,11 @@ public final class TopicsCommand implements Callable<Integer> {
                             .put(
                                 "protected",
                                 guarded.map(all -> all.contains(it.name())).orElse(null)));
-            return onlyNames
-                ? listing.printNames(connection, topic -> Stream.of(topic.name()))
-                : listing.printTable(
+            if (onlyNames) {
+              return listing.printNames(connection, topic -> Stream.of(topic.name()));
+            }
+            int exitCode =
+                listing.printTable(
                     connection,
                     (all, out) ->
                         TopicReport.printList(
@@ -167,6 +170,8 @@ public final class TopicsCommand implements Callable<Integer> {
                             out),
                     "There are no topics yet. Create one: "
                         + ProgramFile.command().followedBy("topics create NAME"));
+            HiddenItems.warnOfTopics(connection, kafka);
+            return exitCode;
           });
     }
   }

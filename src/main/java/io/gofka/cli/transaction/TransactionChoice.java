@@ -36,14 +36,16 @@ final class TransactionChoice {
    * The chosen ones. Those of a coordinator come first: ending an orphaned transaction of the same
    * producer may end them, too.
    *
+   * @param mayHideSome whether the user lacks the permission to see all transactions
    * @throws GofkaException.Refused when one is not open
    */
-  List<OpenTransaction> among(List<OpenTransaction> open) {
+  List<OpenTransaction> among(List<OpenTransaction> open, boolean mayHideSome) {
+    String hasNone = " has no open transaction" + (mayHideSome ? " that the user may see" : "");
     List<String> names = open.stream().flatMap(each -> each.transactionalId().stream()).toList();
     for (String id : ids) {
       if (!names.contains(id)) {
         throw notOpen(
-            "'" + id + "'",
+            "'" + id + "'" + hasNone,
             SimilarName.among(names, id)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("'gofka transactions' lists all"));
@@ -51,7 +53,7 @@ final class TransactionChoice {
     }
     for (long producerId : producerIds) {
       if (open.stream().noneMatch(each -> each.producerId() == producerId)) {
-        throw notOpen("Producer " + producerId, "'gofka transactions' lists all");
+        throw notOpen("Producer " + producerId + hasNone, "'gofka transactions' lists all");
       }
     }
     return open.stream()
@@ -63,8 +65,8 @@ final class TransactionChoice {
         .toList();
   }
 
-  private static GofkaException notOpen(String who, String hint) {
+  private static GofkaException notOpen(String finding, String hint) {
     return new GofkaException.Refused(
-        who + " has no open transaction; " + hint, ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.toString());
+        finding + "; " + hint, ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.toString());
   }
 }

@@ -56,7 +56,7 @@ public final class TransactionsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            var found = visible(connection, kafka);
+            var found = visible(connection, kafka).found();
             Set<TopicPartition> unknown = found.unknownPartitions();
             List<TransactionReport> open =
                 connection.known(found).stream()
@@ -74,8 +74,14 @@ public final class TransactionsCommand implements Callable<Integer> {
     }
   }
 
+  private record Visible(Partial<List<OpenTransaction>> found, boolean mayHideSome) {
+    List<OpenTransaction> chosen(ClientConnection connection, TransactionChoice choice) {
+      return choice.among(connection.known(found), mayHideSome);
+    }
+  }
+
   /** Brokers leave out the transactions that a user may not describe, without an error. */
-  private static Partial<List<OpenTransaction>> visible(ClientConnection connection, Gofka kafka) {
+  private static Visible visible(ClientConnection connection, Gofka kafka) {
     Tools tools = Tools.of(kafka);
     var found = connection.await(tools.transactions());
     try {
@@ -86,17 +92,18 @@ public final class TransactionsCommand implements Callable<Integer> {
         connection.warn(
             "Transactions may be missing: the user lacks Describe on the cluster or on some transactional ids.");
         connection.noteProblem();
+        return new Visible(found, true);
       }
     }
-    return found;
+    return new Visible(found, false);
   }
 
   private static int describe(ClientConnection connection, TransactionChoice choice) {
     return connection.use(
         kafka -> {
-          var found = visible(connection, kafka);
-          Set<TopicPartition> unknown = found.unknownPartitions();
-          List<OpenTransaction> chosen = choice.among(connection.known(found));
+          Visible visible = visible(connection, kafka);
+          Set<TopicPartition> unknown = visible.found().unknownPartitions();
+          List<OpenTransaction> chosen = visible.chosen(connection, choice);
           List<TransactionReport.Reader> readers =
               connection.awaitKnown(Tools.of(kafka).groups().listWithLag()).stream()
                   .map(
@@ -161,8 +168,7 @@ public final class TransactionsCommand implements Callable<Integer> {
       return connection.use(
           kafka -> {
             List<Plan> plans = new ArrayList<>();
-            for (OpenTransaction open :
-                choice.among(connection.known(visible(connection, kafka)))) {
+            for (OpenTransaction open : visible(connection, kafka).chosen(connection, choice)) {
               plans.add(connection.await(kafka.admin().planEndTransaction(open)));
             }
             return options.carryOut(connection, plans);

@@ -23,7 +23,6 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -43,6 +42,9 @@ public final class AdminCalls {
 
   /** How long the other brokers may take once one has answered. */
   private static final long MAX_STRAGGLE_MS = 3_000;
+
+  /** With it, Apache Kafka begins the refusal of a request that needs a right on the cluster. */
+  private static final String REQUEST_DUMP = "^Request Request\\(processor=.*\\)";
 
   private final Cluster cluster;
   private final NodeConnections connections;
@@ -134,7 +136,15 @@ public final class AdminCalls {
    * another attempt wouldn't cure.
    */
   public <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt) {
-    return repeat(attempt, cause -> isTemporary(api, cause), (long) MAX_TIMEOUTS * timeoutMs());
+    return repeat(api, attempt, cause -> false);
+  }
+
+  /** The same, and also after the failures that {@code isRepeated} chooses. */
+  <R> Future<R> repeat(ApiKey api, Supplier<Future<R>> attempt, Predicate<Throwable> isRepeated) {
+    return repeat(
+        attempt,
+        isRepeated.or(cause -> isTemporary(api, cause)),
+        (long) MAX_TIMEOUTS * timeoutMs());
   }
 
   /**
@@ -181,7 +191,9 @@ public final class AdminCalls {
   }
 
   public static String reason(ErrorCode error, String explanation) {
-    return Objects.requireNonNullElse(explanation, error.toString());
+    return explanation == null
+        ? error.toString()
+        : explanation.replaceFirst(REQUEST_DUMP, "the request");
   }
 
   /** The only answer to a question about one thing. */

@@ -72,6 +72,14 @@ public final class ResourceSettings {
         .map(response -> ofOne(resource, response));
   }
 
+  /** The settings of all brokers with their synonyms, as each running broker describes them. */
+  Future<List<Map<String, DescribedSetting>>> sharedAtEachBroker() {
+    NamedResource all = NamedResource.ALL_BROKERS;
+    return calls
+        .askBrokers(Call.of(some(List.of(all), null).includeSynonyms(true)))
+        .map(responses -> responses.stream().map(response -> ofOne(all, response)).toList());
+  }
+
   private static Map<String, DescribedSetting> ofOne(
       NamedResource resource, DescribeConfigsResponse response) {
     var answer = AdminCalls.single(response.results());

@@ -30,32 +30,43 @@ record SettingsReplacement(
     NamedResource resource,
     Map<String, String> set,
     Collection<String> removed) {
+  private static final ErrorCode NOT_SHOWN = ErrorCode.REQUEST_TIMED_OUT;
 
   Future<Void> run(boolean validateOnly) {
     boolean isShownLater = !validateOnly && resource.kind() == NamedResource.Kind.BROKER;
     return calls
         .repeat(
             ApiKey.ALTER_CONFIGS,
-            () -> own().map(this::changed).compose(all -> send(all, validateOnly).map(all)))
+            () ->
+                settings
+                    .withSynonyms(resource)
+                    .map(before -> changed(own(before)))
+                    .compose(all -> send(all, validateOnly).map(all)))
         .compose(sent -> isShownLater ? awaitShown(sent) : Future.succeededFuture());
   }
 
   /** A broker describes its old settings for a moment, which the next change would send back. */
   private Future<Void> awaitShown(SortedMap<String, String> sent) {
     return calls.repeat(
-        ApiKey.ALTER_CONFIGS,
-        () ->
-            own()
-                .map(
-                    shown -> {
-                      if (!areSame(shown, sent)) {
-                        throw new ApiException(
-                            ErrorCode.REQUEST_TIMED_OUT,
-                            "the settings of %s are stored, but the broker shows other values"
-                                .formatted(resource));
-                      }
-                      return null;
-                    }));
+        ApiKey.DESCRIBE_CONFIGS,
+        () -> described().map(answers -> requireShown(answers, sent)),
+        cause -> cause instanceof ApiException late && late.errorCode() == NOT_SHOWN);
+  }
+
+  /** The next change for all brokers may read from any of them. */
+  private Future<List<Map<String, DescribedSetting>>> described() {
+    return resource.equals(NamedResource.ALL_BROKERS)
+        ? settings.sharedAtEachBroker()
+        : settings.withSynonyms(resource).map(List::of);
+  }
+
+  private Void requireShown(List<Map<String, DescribedSetting>> answers, Map<String, String> sent) {
+    if (!answers.stream().allMatch(all -> areSame(own(all), sent))) {
+      throw new ApiException(
+          NOT_SHOWN,
+          "the settings of %s are stored, but a broker shows other values".formatted(resource));
+    }
+    return null;
   }
 
   private static boolean areSame(Map<String, Optional<String>> shown, Map<String, String> sent) {
@@ -68,21 +79,16 @@ record SettingsReplacement(
    * The values that are set for the resource itself; empty for a secret. Only the synonyms tell
    * them: {@code log.roll.hours} also has this source when {@code log.roll.ms} is set.
    */
-  private Future<SortedMap<String, Optional<String>>> own() {
-    return settings
-        .withSynonyms(resource)
-        .map(
-            all -> {
-              SortedMap<String, Optional<String>> own = new TreeMap<>();
-              for (DescribedSetting described : all.values()) {
-                for (Synonym synonym : described.synonyms()) {
-                  if (synonym.source() == Source.OWN) {
-                    own.put(synonym.name(), synonym.value());
-                  }
-                }
-              }
-              return own;
-            });
+  private static SortedMap<String, Optional<String>> own(Map<String, DescribedSetting> all) {
+    SortedMap<String, Optional<String>> own = new TreeMap<>();
+    for (DescribedSetting described : all.values()) {
+      for (Synonym synonym : described.synonyms()) {
+        if (synonym.source() == Source.OWN) {
+          own.put(synonym.name(), synonym.value());
+        }
+      }
+    }
+    return own;
   }
 
   private SortedMap<String, String> changed(SortedMap<String, Optional<String>> before) {

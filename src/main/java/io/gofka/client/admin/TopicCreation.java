@@ -6,6 +6,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.value.TopicToCreate;
+import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.protocol.ApiKey;
@@ -62,7 +63,7 @@ public final class TopicCreation {
             layout ->
                 layout.isPresent()
                     ? Future.succeededFuture(true)
-                    : create(wanted, THERE_NOW).map(created -> !created))
+                    : create(wanted, THERE_NOW, false).map(created -> !created))
         .compose(
             wasThere ->
                 new TopicAgreement(calls).onUse(wanted.name(), 0, 1).map(usable -> wasThere))
@@ -71,18 +72,25 @@ public final class TopicCreation {
 
   /** Creates a topic without describing it. Returns false if the topic exists already. */
   public Future<Boolean> create(TopicToCreate wanted) {
-    return create(wanted, Set.of(ErrorCode.TOPIC_ALREADY_EXISTS));
+    return create(wanted, Set.of(ErrorCode.TOPIC_ALREADY_EXISTS), false);
+  }
+
+  /** Fails as {@link #create} would, and changes nothing. */
+  public Future<Void> validate(TopicToCreate wanted) {
+    return create(wanted, Set.of(ErrorCode.TOPIC_ALREADY_EXISTS), true).mapEmpty();
   }
 
   /** Returns true for a new topic, and false after a tolerated error. */
-  private Future<Boolean> create(TopicToCreate wanted, Set<ErrorCode> tolerated) {
-    return send(wanted, tolerated)
+  private Future<Boolean> create(
+      TopicToCreate wanted, Set<ErrorCode> tolerated, boolean validateOnly) {
+    return send(wanted, tolerated, validateOnly)
         .recover(
             cause ->
                 cause instanceof ClientException failure
                         && failure.kind() == Kind.UNSUPPORTED
                         && needsDefaults(wanted)
-                    ? withBrokerDefaults(wanted).compose(complete -> send(complete, tolerated))
+                    ? withBrokerDefaults(wanted)
+                        .compose(complete -> send(complete, tolerated, validateOnly))
                     : Future.failedFuture(cause));
   }
 
@@ -90,7 +98,8 @@ public final class TopicCreation {
     return wanted.partitions().isEmpty() || wanted.replicas().isEmpty();
   }
 
-  private Future<Boolean> send(TopicToCreate wanted, Set<ErrorCode> tolerated) {
+  private Future<Boolean> send(
+      TopicToCreate wanted, Set<ErrorCode> tolerated, boolean validateOnly) {
     return calls.repeat(
         ApiKey.CREATE_TOPICS,
         () ->
@@ -99,7 +108,7 @@ public final class TopicCreation {
                 .askController(
                     new Call<>(
                         ApiKey.CREATE_TOPICS,
-                        version -> request(wanted, version),
+                        version -> request(wanted, version).validateOnly(validateOnly),
                         CreateTopicsResponse.class,
                         calls.timeoutMs()))
                 .map(
@@ -145,6 +154,7 @@ public final class TopicCreation {
                         .limit(MAX_ASKED)
                         .map(broker -> settings.describe(ConfigResource.broker(broker.nodeId())))
                         .toList()))
+        .recover(cause -> Future.failedFuture(withRemedy(wanted, cause)))
         .map(
             answers ->
                 new TopicToCreate(
@@ -153,6 +163,18 @@ public final class TopicCreation {
                     OptionalInt.of(
                         wanted.replicas().orElse(number(answers, "default.replication.factor"))),
                     wanted.settings()));
+  }
+
+  private static Throwable withRemedy(TopicToCreate wanted, Throwable cause) {
+    return cause instanceof ApiException refused
+            && refused.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED
+        ? new ApiException(
+            refused.errorCode(),
+            "topic "
+                + wanted.name()
+                + " can't be created: Kafka before 2.4 needs the numbers of partitions and replicas."
+                + " Give both, because reading the brokers' defaults needs DescribeConfigs on the cluster")
+        : cause;
   }
 
   private static int number(CompositeFuture answers, String setting) {

@@ -23,6 +23,7 @@ public final class AclAdmin {
   private static final byte ALLOW = 3;
   private static final byte LITERAL = 3;
   private static final byte PREFIXED = 4;
+  private static final byte CLUSTER = 4;
   private static final String WHAT = "the ACLs";
 
   private final Cluster cluster;
@@ -33,9 +34,18 @@ public final class AclAdmin {
 
   /** All ACLs, in {@link Acl#ORDER}. */
   public Uni<List<Acl>> list() {
+    return list(ANY);
+  }
+
+  /** Fails unless the user has Describe on the cluster, which every release tells in this way. */
+  public Uni<Void> requireDescribeOnCluster() {
+    return list(CLUSTER).replaceWithVoid();
+  }
+
+  private Uni<List<Acl>> list(byte resourceType) {
     DescribeAclsRequest all =
         new DescribeAclsRequest()
-            .resourceTypeFilter(ANY)
+            .resourceTypeFilter(resourceType)
             .resourceNameFilter(null)
             .patternTypeFilter(ANY)
             .principalFilter(null)

@@ -113,7 +113,7 @@ public final class Tools {
   }
 
   public TopicChecks topicChecks() {
-    return new TopicChecks(calls);
+    return new TopicChecks(parts);
   }
 
   public MirrorAdmin mirrors() {

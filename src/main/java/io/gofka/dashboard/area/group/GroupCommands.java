@@ -121,7 +121,7 @@ final class GroupCommands {
                         Refused.notFound(
                             "There is no group "
                                 + group
-                                + ", or its coordinator runs an earlier release.")));
+                                + ", or its coordinator is Apache Kafka or an earlier release of Gofka.")));
   }
 
   private Future<Removed> remove(Arguments wanted) {

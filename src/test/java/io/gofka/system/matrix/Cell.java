@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
 import io.gofka.support.TestNode;
+import io.gofka.system.browser.Browser;
+import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.DashboardProcess;
+import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +17,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +29,10 @@ final class Cell implements AutoCloseable {
   private final User user;
   private final Path files;
   private final TestNode gofka = new TestNode();
+  private final Path answers;
   private Optional<DashboardProcess> dashboard = Optional.empty();
+  private Optional<Browser> browser = Optional.empty();
+  private String shownPage = "";
 
   /**
    * @param files an empty folder
@@ -34,6 +41,8 @@ final class Cell implements AutoCloseable {
     this.kafka = kafka;
     this.user = user;
     this.files = Files.createDirectories(files);
+    String name = "matrix-" + kafka.release().word + "-" + user.word();
+    answers = Files.createFile(TestFolders.create(name).resolve("answers.txt"));
     Files.writeString(files.resolve("lines.txt"), "a\nb\n");
     Files.writeString(files.resolve("password.txt"), "a long password\n");
     Files.writeString(files.resolve("order.avsc"), "\"string\"");
@@ -47,7 +56,8 @@ final class Cell implements AutoCloseable {
   }
 
   /** Starts the dashboard and Gofka, which commands for Kafka don't need. */
-  void start() {
+  void start(Browser forPages) {
+    browser = Optional.of(forPages);
     dashboard = Optional.of(kafka.dashboard(user));
     gofka.start();
   }
@@ -62,7 +72,7 @@ final class Cell implements AutoCloseable {
     return new String[] {release + " " + user.word(), release, user.word()};
   }
 
-  String page() {
+  private String page() {
     return dashboard.orElseThrow().page();
   }
 
@@ -78,9 +88,9 @@ final class Cell implements AutoCloseable {
   /**
    * Runs the line of a step. It may contain {@code {files}}, {@code {user}}, {@code {member}},
    * {@code {source}} and {@code {login}}. A command goes to Kafka, unless it has {@code --bootstrap
-   * {gofka}}.
+   * {gofka}}. {@code OPEN PATH} and {@code CLICK LINK} go to a page in the browser.
    *
-   * @return the exit code or status, a space, and the output
+   * @return the exit code, the status or {@code shows}, a space, and the output
    */
   String run(String step) throws IOException, InterruptedException {
     String line =
@@ -88,9 +98,35 @@ final class Cell implements AutoCloseable {
             .replace("{user}", user.word())
             .replace("{member}", kafka.memberId(user))
             .replace("{source}", kafka.bootstrap())
-            .replace("{login}", kafka.clientFile(user).toString())
-            .replace("{gofka}", gofka.address());
-    return line.startsWith("gofka ") ? command(line) : request(line);
+            .replace("{login}", kafka.clientFile(user).toString());
+    if (line.contains("{gofka}")) {
+      line = line.replace("{gofka}", gofka.address());
+    }
+    return switch (line.split(" ", 2)[0]) {
+      case "gofka" -> command(line);
+      case "OPEN", "CLICK" -> show(line);
+      default -> request(line);
+    };
+  }
+
+  /** Keeps the answer in a file, for a person who wants to read what the steps don't check. */
+  synchronized void record(String step, String answer) throws IOException {
+    Files.writeString(answers, "> %s%n%s%n".formatted(step, answer), StandardOpenOption.APPEND);
+  }
+
+  /** A step that is repeated only reads the page again. */
+  private String show(String line) {
+    Browser window = browser.orElseThrow();
+    if (!line.equals(shownPage)) {
+      String[] parts = line.split(" ", 2);
+      if (parts[0].equals("OPEN")) {
+        window.open(page() + parts[1]);
+      } else {
+        window.click(Kind.LINK, parts[1]);
+      }
+      shownPage = line;
+    }
+    return "shows " + window.text();
   }
 
   private String command(String line) {
@@ -119,6 +155,7 @@ final class Cell implements AutoCloseable {
 
   @Override
   public void close() {
+    browser.ifPresent(window -> window.open("about:blank"));
     dashboard.ifPresent(DashboardProcess::close);
     gofka.close();
   }

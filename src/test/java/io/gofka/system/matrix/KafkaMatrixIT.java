@@ -2,20 +2,21 @@ package io.gofka.system.matrix;
 
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.browser.Browser;
-import io.gofka.system.browser.Browser.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** All steps and pages in each cell of the matrix. */
 @InLongRuns
@@ -24,52 +25,49 @@ class KafkaMatrixIT {
 
   @TempDir Path files;
 
+  static Stream<Release> releases() {
+    return Stream.of(Release.values()).filter(release -> !users(release).isEmpty());
+  }
+
+  private static List<User> users(Release release) {
+    return Stream.of(User.values()).filter(user -> Selection.has(release, user)).toList();
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("releases")
   void eachCommandAndPageDoesWhatTheServerAllowsAndNamesTheRest(Release release) throws Exception {
     List<String> wrong = new ArrayList<>();
     try (var kafka = new MatrixCluster(release, files)) {
       kafka.start();
-      for (User user : User.values()) {
+      for (User user : users(release)) {
         try (var cell = new Cell(kafka, user, files.resolve(user.word()))) {
-          cell.start();
-          wrong.addAll(MatrixSteps.run(cell, MatrixSteps.FIRST));
-          wrong.addAll(MatrixSteps.run(cell, MatrixSteps.COMMANDS, MatrixSteps.ROUTES));
-          wrong.addAll(MatrixSteps.runOthers(cell));
-          wrong.addAll(MatrixSteps.run(cell, MatrixSteps.LAST));
-          openPages(cell, release);
-          assertEquals("", cell.log());
-          if (user == User.ADMIN) {
-            assertEquals("", String.join("\n\n", wrong));
-            assertCopies(cell);
-          }
+          cell.start(BROWSER);
+          wrong.addAll(run(cell));
         }
       }
     }
+    assertTrue(wrong.isEmpty(), () -> String.join("\n\n", wrong));
   }
 
-  private static void openPages(Cell cell, Release release) {
-    boolean isAdmin = cell.user() == User.ADMIN;
-    BROWSER.open(cell.page() + "/");
-    BROWSER.see("partitions are healthy.");
-    follow("Events", "Changes between two polls");
-    follow("Nodes", "Broker 2");
-    follow("Security", isAdmin ? "may read lone" : "The ACLs are unknown.");
-    follow(
-        "Transactions",
-        release.hasZooKeeper() ? "version 3.0 or later" : isAdmin ? "Open for" : "lacks");
-    follow("Doctor", "Checked at");
-    follow("Groups", "billing");
-    follow("billing", "2 records wait");
-    follow("Topics", "fine");
-    follow("fine", "don’t tell clients who writes");
-    follow("Messages", "second of fine-0");
+  /** Returns all that is wrong in the cell. */
+  private static List<String> run(Cell cell) throws Exception {
+    List<String> wrong = new ArrayList<>(MatrixSteps.run(cell, MatrixSteps.FIRST));
+    wrong.addAll(MatrixSteps.run(cell, MatrixSteps.PAGES));
     BROWSER.open("about:blank");
-  }
-
-  private static void follow(String link, String text) {
-    BROWSER.click(Kind.LINK, link);
-    BROWSER.see(text);
+    wrong.addAll(MatrixSteps.run(cell, MatrixSteps.COMMANDS, MatrixSteps.ROUTES));
+    wrong.addAll(MatrixSteps.runOthers(cell));
+    wrong.addAll(MatrixSteps.run(cell, MatrixSteps.LAST));
+    if (!cell.log().isEmpty()) {
+      wrong.add(cell.words()[0] + ": the dashboard has logged " + cell.log());
+    }
+    if (cell.user() == User.ADMIN && Selection.hasAllSteps()) {
+      try {
+        assertCopies(cell);
+      } catch (AssertionError | Exception failure) {
+        wrong.add(cell.words()[0] + ": the copies in Gofka are wrong: " + failure);
+      }
+    }
+    return wrong;
   }
 
   /** Kafka's clients judge what the restore and the mirror have brought to Gofka. */
@@ -83,7 +81,7 @@ class KafkaMatrixIT {
         assertEquals("second of " + copy, KafkaClients.read(consumer, 1).get(0).value());
       }
     }
-    assertEquals(2, committed(cell, "reader-consumer", restored));
+    assertEquals(1, committed(cell, "backed-up", restored));
     assertEquals(1, committed(cell, "billing", mirrored));
   }
 

@@ -46,6 +46,7 @@ import org.apache.kafka.common.resource.ResourceType;
  *   <li>The topics of {@link #SPLIT} have partition 0 on broker 1, and partition 1 on broker 2. The
  *       topics of {@link #WHOLE} have one partition, on broker 1. Each partition has two records.
  *   <li>The groups of {@link #GROUPS} have read one record of each partition of {@code lone}.
+ *   <li>The group {@code backed-up} has read one record of {@code fine}.
  *   <li>The groups {@code working-consumer} and {@code working-admin} have one member each.
  *   <li>The transactions {@code open} and {@code ended} are open in the topic {@code pending}.
  *   <li>The consumer may read the topics {@code lone} and {@code fine}, and the groups of {@link
@@ -69,6 +70,7 @@ final class MatrixCluster implements AutoCloseable {
   private static final List<String> GROUPS_OF_CONSUMER =
       List.of(
           "billing",
+          "backed-up",
           "rewound-consumer",
           "reader-consumer",
           "page-moved-consumer",
@@ -171,6 +173,7 @@ final class MatrixCluster implements AutoCloseable {
       // The group stays when its offsets in "lone" are deleted.
       var other = Map.of(new TopicPartition("fine", 0), one);
       get(admin.alterConsumerGroupOffsets("page-unwanted", other).all());
+      get(admin.alterConsumerGroupOffsets("backed-up", other).all());
     }
     Stream.of(User.values()).forEach(this::join);
   }

@@ -24,8 +24,8 @@ import picocli.CommandLine;
  * Runs steps in a {@link Cell}, and returns the wrong answers.
  *
  * <p>A step's outcome is that of the cell, such as {@code 2.8 consumer}, or else of the release, or
- * else of the user, or else the usual outcome. A view, and a step with the line {@code repeated:
- * REASON}, run until they have their outcome.
+ * else of the user, or else the usual outcome. A view, a page, and a step with the line {@code
+ * repeated: REASON}, run until they have their outcome.
  */
 final class MatrixSteps {
   /** {@link OldestKafkaIT} runs only this file. */
@@ -33,6 +33,9 @@ final class MatrixSteps {
 
   static final String COMMANDS = "commands.txt";
   static final String ROUTES = "routes.txt";
+
+  /** One paragraph, because there is one browser. */
+  static final String PAGES = "pages.txt";
 
   /** Its steps move replicas, or need a cluster that doesn't change. */
   static final String LAST = "last.txt";
@@ -102,7 +105,9 @@ final class MatrixSteps {
   private static List<String> run(
       Cell cell, List<List<Step>> paragraphs, BiPredicate<Step, String> isRight) throws Exception {
     List<Callable<List<String>>> runs = new ArrayList<>();
-    paragraphs.forEach(steps -> runs.add(() -> inOrder(cell, steps, isRight)));
+    paragraphs.stream()
+        .filter(Selection::has)
+        .forEach(steps -> runs.add(() -> inOrder(cell, steps, isRight)));
     List<String> wrong = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
     try {
@@ -120,6 +125,7 @@ final class MatrixSteps {
     List<String> wrong = new ArrayList<>();
     for (Step step : steps.stream().filter(each -> !each.isLocal()).toList()) {
       String answer = isRepeated(step) ? lastAnswer(cell, step, isRight) : cell.run(step.line());
+      cell.record(step.line(), answer);
       if (!isRight.test(step, answer)) {
         wrong.add(
             "%s: %s%n  expected: %s%n  answered: %s"
@@ -134,7 +140,8 @@ final class MatrixSteps {
   }
 
   private static boolean isRepeated(Step step) {
-    return step.line().startsWith("GET /views/") || step.outcomes().containsKey(REPEATED);
+    return step.line().matches("(GET /views/|OPEN |CLICK ).*")
+        || step.outcomes().containsKey(REPEATED);
   }
 
   private static String lastAnswer(Cell cell, Step step, BiPredicate<Step, String> isRight) {
@@ -142,6 +149,7 @@ final class MatrixSteps {
     try {
       Await.slowlyUntil(
           step::line,
+          Selection.PATIENCE,
           () -> {
             answer[0] = cell.run(step.line());
             return isRight.test(step, answer[0]);

@@ -4,7 +4,6 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first commands that people try, on the oldest release that the command line supports. */
-@InLongRuns
 class OldestKafkaIT {
   private static final String SECRET = "leader.replication.throttled.rate";
 

@@ -56,10 +56,13 @@ class HiddenItemsTest {
   }
 
   @Test
-  void superUserGetsNoWarning() {
-    try (TestNode node = startWithSuperUser("User:ANONYMOUS")) {
-      assertEquals("", errorsOf(node, 0, "topics"));
-      assertEquals("", errorsOf(node, 0, "groups"));
+  void userWhoSeesEverythingGetsNoWarning() {
+    try (TestNode secured = startWithSuperUser("User:ANONYMOUS");
+        TestNode open = TestNode.inMemory().start()) {
+      for (TestNode node : List.of(secured, open)) {
+        assertEquals("", errorsOf(node, 0, "topics"));
+        assertEquals("", errorsOf(node, 0, "groups"));
+      }
     }
   }
 }

@@ -170,8 +170,9 @@ abstract class ChangeProtection implements Callable<Integer> {
     String remedy;
     if (refused.getMessage().contains("the pattern for topics")) {
       remedy = "Replace some of its names by a wider pattern, such as shop[.].*";
-    } else if (code.matches("INVALID_(CONFIG|REQUEST)")
+    } else if (code.matches("INVALID_(CONFIG|REQUEST)|UNKNOWN_SERVER_ERROR")
         || refused.getMessage().contains("IncrementalAlterConfigs")) {
+      // Kafka 2.8 and 3.9 answer UNKNOWN_SERVER_ERROR for a list that they don't know.
       remedy =
           "This command needs a release of Gofka after 0.4.0 on all nodes. With 0.4.0, set %s for all brokers. Apache Kafka can't protect topics."
               .formatted(protects ? PROTECTED_PATTERN : UNPROTECTED_PATTERN);

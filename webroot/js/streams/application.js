@@ -73,7 +73,7 @@ export class StreamsApp {
     const holder = app.holdsTimeBack;
     const trouble = holderLevels[holder?.cause] ? holder : undefined;
     return html`<section class="panel sapp"><header><h2>${app.name}: ${app.summary}</h2></header>
-        <div class="pad">${lastStop(app)}${holder ? html`<p class="note ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>` : nothing}${remarks(app)}
+        <div class="pad">${lastStop(app)}${doubts(app)}${holder ? html`<p class="note ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>` : nothing}${remarks(app)}
           ${graph(app, trouble?.subtopology, (width ?? innerWidth) - MARGINS)}</div></section>
       ${dropped(app.dropped ?? [])}
       ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>Phase</th><th class="num wide">Lag</th><th class="num wider" title="Since the task was opened">Late</th><th>Time</th></tr></thead>
@@ -95,6 +95,10 @@ const figures = task => [task.instance && `It is on ${task.instance}.`, task.res
 function lastStop({ stopAgeMs, stopCause }) {
   if (stopAgeMs === undefined) return nothing;
   return html`<p class="note bad"><span><b>An instance stopped ${ago(stopAgeMs / 1000)} ago:</b> ${stopCause ?? 'its log has the cause.'}</span></p>`;
+}
+
+function doubts({ doubts: all = [] }) {
+  return all.map(doubt => html`<p class="note warn"><span><b>Doubt:</b> ${doubt}</span></p>`);
 }
 
 function remarks({ silentInstances: silent = [], notes }) {

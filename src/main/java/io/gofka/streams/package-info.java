@@ -36,8 +36,8 @@
  *       for 10 minutes.
  *   <li>{@code APP.streams} has one compacted partition with JSON: the application's id, the graph
  *       of each version, the status of each instance, the cause of the last stop, the time of each
- *       task at the outputs, the applications that write the inputs, and the time up to which the
- *       input is complete.
+ *       task at the outputs, the applications that write the inputs, the time up to which the input
+ *       is complete, whether the application goes on in doubt, and its doubts.
  * </ul>
  *
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code
@@ -72,6 +72,8 @@
  * <p>If records are left in the topic of a removed {@code keyBy}, the new version stops about a
  * minute after the last old instance. A version that you roll back may leave records in its own new
  * topic. The old instances stop if their own outputs or state may lack these records. Otherwise
- * they go on, name the topic in {@code status().problem()}, and refuse their next start.
+ * they go on, name the topic in {@code status().problem()}, and refuse their next start. An
+ * application from release 0.3.0 goes on in both cases, with a {@linkplain
+ * io.gofka.streams.StreamsStatus#doubts doubt}.
  */
 package io.gofka.streams;

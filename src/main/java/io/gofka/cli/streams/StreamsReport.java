@@ -34,11 +34,15 @@ final class StreamsReport {
           Counts.text(app.activeTasks().count()),
           app.running().isEmpty() ? NONE : Counts.text(app.reported(InstanceReport.Task::lag)),
           app.running().isEmpty() && app.late() == 0 ? NONE : Counts.text(app.late()),
-          app.running().isEmpty()
-              ? "stopped"
-              : app.troubles().isEmpty() ? "running" : app.troubles());
+          state(app));
     }
     table.print(out);
+  }
+
+  private static String state(Summary app) {
+    String tasks =
+        app.running().isEmpty() ? "stopped" : app.troubles().isEmpty() ? "running" : app.troubles();
+    return app.doubts().isEmpty() ? tasks : tasks + ", " + Counts.of(app.doubts().size(), "doubt");
   }
 
   static void print(Summary app, PrintWriter out) {
@@ -47,6 +51,7 @@ final class StreamsReport {
         .ifPresent(
             stop ->
                 out.println("An instance stopped " + age(stop.ageMs()) + " ago: " + stop.cause()));
+    app.doubts().forEach(doubt -> out.println("Doubt: " + doubt));
     app.holder().ifPresent(holder -> out.println(holder.sentence() + "."));
     for (Summary.Instance instance : app.silent()) {
       out.println(

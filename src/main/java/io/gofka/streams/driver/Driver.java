@@ -139,7 +139,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
       offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
       inputs.put(id, offsets.keySet());
       Task task = new Task(id, setup, offsets, now);
-      task.checkKeysBy(keys);
+      task.checkKeysBy(keys, false);
       tasks.add(task);
     }
     isBroken = false;

@@ -36,6 +36,7 @@ record Parts(
     SharedTime time,
     BacklogChecks backlog,
     Warnings warnings,
+    Doubts doubts,
     QueryRouter queries,
     BooleanSupplier isPaused,
     BooleanSupplier mayDefer,

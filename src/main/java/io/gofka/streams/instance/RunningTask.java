@@ -266,7 +266,7 @@ final class RunningTask implements LocalState {
         new Turn(
             events,
             questions.stream().map(Asked::question).toList(),
-            isToSeal && parts.time().maySeal(),
+            isToSeal && parts.time().maySeal() && parts.doubts().areStored(),
             isLast || parts.isPaused().getAsBoolean() ? 0 : parts.committer().roomBytes(this));
     boolean isCommitDue =
         (!changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS)
@@ -347,6 +347,8 @@ final class RunningTask implements LocalState {
         parts.backlog().ask(this, needed.isUrgent());
       } else if (effect instanceof TaskEffect.HeaderRead read) {
         parts.time().onHeader(read);
+      } else if (effect instanceof TaskEffect.Doubted doubted) {
+        parts.doubts().raise(doubted.doubt());
       } else if (effect instanceof TaskEffect.TimeReached reached) {
         parts.time().floors().onReached(id, reached);
       } else if (effect instanceof TaskEffect.Stopped stopped) {

@@ -1,5 +1,7 @@
 package io.gofka.streams.instance;
 
+import static java.util.function.Predicate.not;
+
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
 import io.gofka.common.ShellCommand;
@@ -8,6 +10,8 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.StatusRecords;
+import io.gofka.streams.status.Strictness;
+import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Fill;
 import io.gofka.streams.topology.Graph;
@@ -66,6 +70,8 @@ final class Topics {
   private final Scope scope;
   private final ClusterAccess access;
   private final StatusTopic status;
+  private final Doubts doubts;
+  private final DropTopicRights dropCounts;
   private final Set<String> inputs = new TreeSet<>();
 
   /** Read by tasks, on workers. */
@@ -84,11 +90,13 @@ final class Topics {
   private Layout first;
   private final List<Runnable> onChanged = new ArrayList<>();
 
-  Topics(Topology topology, Scope scope, ClusterAccess access, StatusTopic status) {
+  Topics(Topology topology, Scope scope, ClusterAccess access, StatusTopic status, Doubts doubts) {
     this.topology = topology;
     this.scope = scope;
     this.access = access;
     this.status = status;
+    this.doubts = doubts;
+    this.dropCounts = new DropTopicRights(topology.name());
     topology.sources().forEach(source -> inputs.add(source.topicName()));
   }
 
@@ -98,9 +106,26 @@ final class Topics {
   void prepare(Consumer<UUID> next) {
     awaitOfUser(
         topology.userTopics(),
+        () ->
+            requireFit(
+                () ->
+                    status.open(
+                        found ->
+                            prepare(found, () -> next.accept(found.identity().orElseThrow())))));
+  }
+
+  /** Refuses before anything is created. An application that has run before may be lenient. */
+  private void requireFit(Runnable next) {
+    if (layOut(true).joinLimit().isEmpty()) {
+      next.run();
+      return;
+    }
+    String ofStatus = InternalTopics.streams(topology.name());
+    describe(
+        List.of(ofStatus),
         () -> {
-          layOut(); // Topics that don't fit are refused before anything is created.
-          status.open(found -> prepare(found, () -> next.accept(found.identity().orElseThrow())));
+          layOut(shapes.containsKey(ofStatus));
+          next.run();
         });
   }
 
@@ -108,22 +133,36 @@ final class Topics {
     Set<String> ofAllVersions = new TreeSet<>(topology.graph().internalTopics());
     Stream.concat(application.names().stream(), topology.graph().names().stream())
         .forEach(name -> ofAllVersions.addAll(topicsOf(name)));
-    ofAllVersions.add(InternalTopics.dropCounts(topology.name()));
+    ofAllVersions.add(dropCounts.topic);
     List<Graph> versions = application.versions().stream().map(AppVersion::graph).toList();
-    describeUntilStable(
-        ofAllVersions,
-        () -> {
+    dropCounts.setOptional(application.strictness() != Strictness.STRICT && !versions.isEmpty());
+    Consumer<Strictness> onDecided =
+        strictness -> {
+          dropCounts.setOptional(strictness == Strictness.LENIENT);
+          doubts.begin(strictness == Strictness.LENIENT, application.doubts());
           var upgrade = new Upgrades(versions, shapes::containsKey, topology);
-          unused = new UnusedTopics(topology, upgrade, this, status, scope, access);
+          unused = new UnusedTopics(topology, upgrade, this, status, doubts, scope, access);
           Runnable add = () -> addVersion(application, upgrade.fills(), next);
           unused.check(application, () -> checkKeys(upgrade, () -> checkFills(upgrade, add)));
-        });
+        };
+    describeUntilStable(
+        ofAllVersions,
+        () ->
+            status.decideStrictness(
+                application, topology, shapes.containsKey(dropCounts.topic), onDecided));
+  }
+
+  /** Known when {@link #prepare} has ended. */
+  boolean hasDropCounts() {
+    return !dropCounts.areMissing();
   }
 
   private void addVersion(Application application, List<Fill> fills, Runnable next) {
-    Layout planned = layOut();
+    Layout planned = layOut(doubts.isLenient());
     Map<String, Integer> own = new LinkedHashMap<>();
-    own.put(InternalTopics.dropCounts(topology.name()), 1);
+    if (hasDropCounts()) {
+      own.put(dropCounts.topic, 1);
+    }
     topology.graph().internalTopics().forEach(topic -> own.put(topic, planned.partitions(topic)));
     fills.forEach(fill -> own.put(fill.changelog(), planned.tasksWith(fill.node())));
     for (String name : fills.stream().map(Fill::name).distinct().toList()) {
@@ -132,11 +171,12 @@ final class Topics {
     List<String> ofFills = Fill.possibleIn(topology).stream().map(Fill::changelog).toList();
     Runnable onAllThere =
         () -> {
-          layout = layOut(); // Another instance may have been first, with other numbers.
+          renewLayout(); // Another instance may have been first, with other numbers.
           Stream.concat(own.keySet().stream(), existingFills().map(Fill::changelog))
               .filter(InternalTopics::isChangelog)
               .forEach(this::requireKept);
           first = layout;
+          doubts.onStarted(unused.doubted());
           scope.every(LOOK_FOR_GROWTH_MS, this::refresh);
           next.run();
         };
@@ -148,7 +188,12 @@ final class Topics {
             create(
                 missingOf(own.keySet()),
                 own,
-                () -> await(own.keySet(), () -> describeUntilStable(ofFills, onAllThere))));
+                () -> {
+                  if (!hasDropCounts()) {
+                    own.remove(dropCounts.topic);
+                  }
+                  await(own.keySet(), () -> describeUntilStable(ofFills, onAllThere));
+                }));
   }
 
   private Stream<Fill> existingFills() {
@@ -240,26 +285,46 @@ final class Topics {
     }
     String last = topics.get(topics.size() - 1);
     scope.ask(
-        () -> access.create(last, partitions.get(last), settingsOf(last)),
+        () ->
+            dropCounts.tolerate(
+                access.create(last, partitions.get(last), settingsOf(last)),
+                List.of(last),
+                Future::succeededFuture),
         created -> create(topics.subList(0, topics.size() - 1), partitions, next));
   }
 
   private Map<String, String> settingsOf(String topic) {
-    if (topic.equals(InternalTopics.dropCounts(topology.name()))) {
+    if (topic.equals(dropCounts.topic)) {
       return StatusRecords.TOPIC_SETTINGS;
     }
     return InternalTopics.isChangelog(topic) ? CHANGELOG : REPARTITION;
   }
 
-  private Layout layOut() {
+  private void renewLayout() {
+    layout = layOut(doubts.isLenient());
+    var subject = new Doubt.Subject(Doubt.Kind.JOIN_LIMIT, List.of());
+    layout
+        .joinLimit()
+        .ifPresentOrElse(
+            limit -> doubts.raise(new Doubt(subject, "A join can miss rows: " + limit)),
+            () -> doubts.withdraw(subject));
+  }
+
+  private Layout layOut(boolean acceptsJoinLimit) {
     Map<String, Integer> partitions = new HashMap<>();
     shapes.forEach((topic, shape) -> partitions.put(topic, shape.partitions()));
-    return new Layout(topology, partitions);
+    return new Layout(topology, partitions, acceptsJoinLimit);
   }
 
   private void describe(Collection<String> topics, Runnable next) {
     scope.ask(
-        () -> access.describe(topics),
+        () ->
+            dropCounts.tolerate(
+                access.describe(topics),
+                topics,
+                () ->
+                    access.describe(
+                        topics.stream().filter(not(dropCounts.topic::equals)).toList())),
         found -> {
           found.forEach(this::note);
           next.run();
@@ -367,7 +432,7 @@ final class Topics {
         () -> {
           if (inputs.stream()
               .anyMatch(topic -> shapes.get(topic).partitions() != layout.partitions(topic))) {
-            layout = layOut();
+            renewLayout();
             status.onLayoutChanged(layout);
           }
           onChanged.forEach(Runnable::run);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What the {@code APP.streams} of an application that writes an input tells, and so how long
@@ -40,13 +41,14 @@ final class WriterStatus implements StatusFeed.Listener {
   private final long waitMs;
   private final Scope scope;
   private final ClusterAccess cluster;
-  private final Warnings warnings;
+  private final Consumer<String> warn;
   private final StatusFeed feed;
   private Access access = Access.READABLE;
   private boolean hasWarned;
 
   /**
    * @param waitMs how long the writer may be down
+   * @param warn is told once that the topic may not be read
    */
   WriterStatus(
       String application,
@@ -54,12 +56,12 @@ final class WriterStatus implements StatusFeed.Listener {
       Scope outer,
       ClusterAccess cluster,
       Readers readers,
-      Warnings warnings) {
+      Consumer<String> warn) {
     this.application = application;
     this.waitMs = waitMs;
     this.scope = outer.inner();
     this.cluster = cluster;
-    this.warnings = warnings;
+    this.warn = warn;
     this.feed = new StatusFeed(application, Set.of(), scope, readers, this);
   }
 
@@ -107,11 +109,30 @@ final class WriterStatus implements StatusFeed.Listener {
       feed.stop();
       if (!hasWarned) {
         hasWarned = true;
-        warnings.warnNow(
+        warn.accept(
             "Windows and timers wait for %s, which writes an input, but its topic %s can't be read. Their results are exact, but can come over an hour later. Allow Read on the topic %2$s"
                 .formatted(application, feed.partition.topic()));
       }
     }
+  }
+
+  boolean isForbidden() {
+    return access == Access.FORBIDDEN;
+  }
+
+  /** Whether its topic has lately been read to the end. */
+  boolean isFollowed() {
+    return access == Access.READABLE && feed.isCurrent();
+  }
+
+  /** True unless its graph rules that out, or is still being read. */
+  boolean mayWriteByWallClock(String topic) {
+    return isFollowed()
+        ? feed.read()
+            .lastGraph(application)
+            .map(graph -> graph.mayWriteByWallClock(topic))
+            .orElse(true)
+        : isForbidden();
   }
 
   Optional<OutputTimes> times() {

@@ -54,6 +54,11 @@ record Fields(JsonObject json) {
     return shortened(as(String.class, name, json.getValue(name)), maxChars);
   }
 
+  /** False if it is missing. */
+  boolean isTrue(String name) {
+    return optional(name, any -> as(Boolean.class, name, json.getValue(name))).orElse(false);
+  }
+
   long number(String name) {
     return as(Number.class, name, json.getValue(name)).longValue();
   }

@@ -2,8 +2,10 @@ package io.gofka.streams.status;
 
 import io.gofka.client.Header;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TimeHeader;
+import io.gofka.streams.task.WriterLead;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -23,7 +25,7 @@ public record TimeRecords(String application) {
   }
 
   public EncodedRecord times(OutputTimes times, long timestampMs) {
-    return record(TIMES, times.toJson(), timestampMs);
+    return record(TIMES, times.toJson().put(Strictness.MAY_BE_LENIENT, true), timestampMs);
   }
 
   /** The inputs have all records before a time. The last such record counts. */
@@ -32,10 +34,15 @@ public record TimeRecords(String application) {
   }
 
   /** An instance has read this header in an input. */
-  public EncodedRecord writer(String topic, TimeHeader header, long timestampMs) {
+  public EncodedRecord writer(String topic, TimeHeader header, WriterLead lead, long timestampMs) {
     JsonObject value =
         OutputTimes.json(OutputTime.at(header.floorMs()))
             .put("upstream", new JsonArray(header.upstream()));
+    if (lead.hasFollowed()) {
+      value.put("hasFollowed", true);
+    } else if (lead.recentMs() != Times.NONE) {
+      value.put("recentMs", lead.recentMs());
+    }
     return record(writerKey(topic, header.application()), value, timestampMs);
   }
 

@@ -19,39 +19,59 @@ import java.util.Optional;
  * Finds out whether a sampled record of another partition reaches an operator, by running the
  * functions on its way. It changes no state, and runs neither {@code peek} nor {@code mapAsync}.
  */
-record DryRun(Map<Node, Stage> stages, HandlerPolicy policy, StoredRecord record) {
-  /**
-   * @param hasUnknown whether further results may come, which only the record's own task can
-   *     compute
-   */
-  private record Flow(List<Element<?, ?>> known, boolean hasUnknown) {
-    static final Flow NONE = new Flow(List.of(), false);
+record DryRun(TaskContext task, Map<Node, Stage> stages, StoredRecord record) {
+  /** In the order of certainty. */
+  enum Reach {
+    NO,
+    /** Only the record's own task can tell. */
+    PERHAPS,
+    YES;
 
-    boolean hasAny() {
-      return hasUnknown || !known.isEmpty();
+    Reach or(Reach other) {
+      return compareTo(other) > 0 ? this : other;
+    }
+
+    Reach and(Reach other) {
+      return compareTo(other) < 0 ? this : other;
+    }
+  }
+
+  /**
+   * @param unknown whether further results come, which only the record's own task can compute
+   */
+  private record Flow(List<Element<?, ?>> known, Reach unknown) {
+    static final Flow NONE = new Flow(List.of(), Reach.NO);
+
+    Reach reach() {
+      return known.isEmpty() ? unknown : Reach.YES;
     }
 
     Flow plus(Flow other) {
       List<Element<?, ?>> all = new ArrayList<>(known);
       all.addAll(other.known);
-      return new Flow(all, hasUnknown || other.hasUnknown);
+      return new Flow(all, unknown.or(other.unknown));
     }
   }
 
-  boolean mayReach(Node.Input input) {
+  /** Whether the record reaches any of these inputs. */
+  Reach reach(List<Node.Input> inputs) {
+    return inputs.stream().map(this::reach).reduce(Reach.NO, Reach::or);
+  }
+
+  private Reach reach(Node.Input input) {
     try {
-      return flowFrom(input.node()).hasAny();
+      return flowFrom(input.node()).reach();
     } catch (OutOfMemoryError fatal) {
       throw fatal;
     } catch (Throwable failure) {
       if (CodecFailures.isOutage(failure)) {
         throw failure;
       }
-      // The current record is not at fault. Unless the policy drops the sampled record, its own
-      // task
-      // tries it until it succeeds.
-      return policy.end() != HandlerPolicy.End.SKIP
-          && policy.end() != HandlerPolicy.End.DEAD_LETTER;
+      // Unless the policy drops the sampled record, its own task tries it until it succeeds.
+      HandlerPolicy.End end = task.setup.policy().end();
+      return end == HandlerPolicy.End.SKIP || end == HandlerPolicy.End.DEAD_LETTER
+          ? Reach.NO
+          : Reach.PERHAPS;
     }
   }
 
@@ -67,8 +87,14 @@ record DryRun(Map<Node, Stage> stages, HandlerPolicy policy, StoredRecord record
     return switch (node.results()) {
       case UNCHANGED -> in;
       case COMPUTABLE ->
-          new Flow(stages.get(node).resultsFor(in.known(), origin()), in.hasUnknown());
-      case UNKNOWN -> new Flow(List.of(), in.hasAny());
+          new Flow(
+              stages.get(node).resultsFor(in.known(), origin()), in.unknown().and(Reach.PERHAPS));
+      case UNKNOWN ->
+          new Flow(
+              List.of(),
+              task.layout().topology().placement().changesRowForEachRecord(node)
+                  ? in.reach()
+                  : in.reach().and(Reach.PERHAPS));
     };
   }
 
@@ -91,6 +117,6 @@ record DryRun(Map<Node, Stage> stages, HandlerPolicy policy, StoredRecord record
             reader.keepsTombstones() ? Optional.of(value) : value,
             source.timestamp().map(of -> Times.of(of.apply(value))).orElse(read.timestampMs()),
             read.headers());
-    return new Flow(List.of(element), false);
+    return new Flow(List.of(element), Reach.NO);
   }
 }

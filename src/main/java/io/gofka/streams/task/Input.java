@@ -473,7 +473,8 @@ final class Input<K, V> {
         return false;
       }
       if (header != null) {
-        bounds.onHeader(header, record.offset());
+        bounds.onHeader(
+            header, record.offset(), WriterLead.of(header, record.timestampMs(), task.now()));
         header = null;
       }
       // A time that counts nowhere is committed, too, and a later version with windows begins

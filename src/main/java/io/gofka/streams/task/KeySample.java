@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  */
 public final class KeySample {
   /** Fewer keys in different partitions say nothing about the keys that the sample lacks. */
-  private static final int MIN_DIFFERING_KEYS = 16;
+  static final int MIN_DIFFERING_KEYS = 16;
 
-  private record Seen(StoredRecord record, long hash, boolean isForeign) {}
+  record Seen(StoredRecord record, long hash, boolean isForeign) {}
 
   private record Key(String topic, long hash) {}
 
@@ -48,11 +48,12 @@ public final class KeySample {
   private final Map<String, Map<Long, BitSet>> places = new HashMap<>();
 
   private final Map<Key, List<StoredRecord>> recordsByKey = new HashMap<>();
+  private final Map<String, List<Seen>> recordsByTopic = new HashMap<>();
   private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
   private final Set<String> withForeignKeys = new HashSet<>();
 
   /** By pairs of topics. Worked out again when the sample has grown by an eighth. */
-  private final Map<List<String>, Boolean> differing = new HashMap<>();
+  private final Map<List<String>, List<Long>> differing = new HashMap<>();
 
   private long records;
   private long comparedAtRecords;
@@ -70,6 +71,7 @@ public final class KeySample {
     }
     for (String topic : sources.keySet()) {
       places.put(topic, new HashMap<>());
+      recordsByTopic.put(topic, new ArrayList<>());
       for (int number = 0; number < layout.partitions(topic); number++) {
         partitions.add(new TopicPartition(topic, number));
       }
@@ -136,6 +138,7 @@ public final class KeySample {
     recordsByKey
         .computeIfAbsent(new Key(record.topic(), seen.hash()), first -> new ArrayList<>(1))
         .add(record);
+    recordsByTopic.get(record.topic()).add(seen);
     if (seen.isForeign()) {
       withForeignKeys.add(record.topic());
     }
@@ -190,27 +193,48 @@ public final class KeySample {
     return List.copyOf(all.subList(skipped, all.size()));
   }
 
+  /** How many records it has of a topic. */
+  synchronized int size(Source<?, ?> source) {
+    return recordsByTopic.get(source.topicName()).size();
+  }
+
+  /** A topic's records are numbered in the order in which they were added. */
+  synchronized Seen get(Source<?, ?> source, int number) {
+    return recordsByTopic.get(source.topicName()).get(number);
+  }
+
   synchronized boolean hasForeignKeys(Source<?, ?> source) {
     return withForeignKeys.contains(source.topicName());
   }
 
-  /** Two different hash functions part at least half of the keys, so a third is enough. */
-  synchronized boolean arePlacedDifferently(Source<?, ?> one, Source<?, ?> other) {
+  /**
+   * The hashes of the keys that two topics have in different partitions; empty unless there are so
+   * many that the topics follow different rules. Two different hash functions part at least half of
+   * the keys, so a third is enough.
+   */
+  synchronized List<Long> keysApart(Source<?, ?> one, Source<?, ?> other) {
     return differing.computeIfAbsent(
         List.of(one.topicName(), other.topicName()),
         topics -> differ(places.get(topics.get(0)), places.get(topics.get(1))));
   }
 
-  private static boolean differ(Map<Long, BitSet> one, Map<Long, BitSet> other) {
+  /** Changes whenever {@link #keysApart} may change. */
+  synchronized long comparedAtRecords() {
+    return comparedAtRecords;
+  }
+
+  private static List<Long> differ(Map<Long, BitSet> one, Map<Long, BitSet> other) {
     int common = 0;
-    int apart = 0;
+    List<Long> apart = new ArrayList<>();
     for (Map.Entry<Long, BitSet> key : one.entrySet()) {
       BitSet there = other.get(key.getKey());
       if (there != null && !there.isEmpty() && !key.getValue().isEmpty()) {
         common++;
-        apart += key.getValue().intersects(there) ? 0 : 1;
+        if (!key.getValue().intersects(there)) {
+          apart.add(key.getKey());
+        }
       }
     }
-    return apart >= MIN_DIFFERING_KEYS && 3 * apart > common;
+    return apart.size() >= MIN_DIFFERING_KEYS && 3 * apart.size() > common ? apart : List.of();
   }
 }

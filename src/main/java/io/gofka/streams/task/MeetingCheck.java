@@ -5,21 +5,24 @@ import io.gofka.common.ShellCommand;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.state.StoreException;
+import io.gofka.streams.task.DryRun.Reach;
+import io.gofka.streams.task.PlacementComparisons.Side;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Placement;
 import io.gofka.streams.topology.Source;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Stops a task at a record that would miss records of its key in a {@link Placement.Meeting},
  * because the {@link KeySample} has those in another partition. The failure policy doesn't apply.
+ * If those records may be dropped on their way, a lenient application goes on with a {@link Doubt}.
  */
 final class MeetingCheck {
   /** The records of one key, from a topic to some inputs of a node. */
@@ -28,8 +31,13 @@ final class MeetingCheck {
   private final TaskContext task;
   private Map<Node, Stage> stages;
 
-  /** How many of the sample's records are known to do no harm. */
-  private final Map<Way, Integer> harmless = new HashMap<>();
+  /** How many of the sample's records have been looked at without a stop. */
+  private final Map<Way, Integer> passed = new HashMap<>();
+
+  private final Set<Doubt.Subject> doubted = new HashSet<>();
+  private final List<Doubt> untold = new ArrayList<>(0);
+  private PlacementComparisons comparisons;
+  private boolean isLenient;
 
   /** {@code null} where nothing is checked. */
   private KeySample sample;
@@ -40,7 +48,9 @@ final class MeetingCheck {
     this.task = task;
   }
 
-  void use(KeySample shared, List<Stage> all) {
+  void use(KeySample shared, List<Stage> all, boolean lenient) {
+    isLenient = lenient;
+    comparisons = new PlacementComparisons(shared, this::reach);
     stages = all.stream().collect(Collectors.toMap(stage -> stage.node, stage -> stage));
     sample = shared.partitions().isEmpty() ? null : shared;
   }
@@ -94,53 +104,100 @@ final class MeetingCheck {
   }
 
   private void check(Node node, int port, Placement.Meeting meeting, Datum<?> key) {
-    int here = task.id.partition();
     long hash = sample.hashOf(meeting.own().get(0), key);
-    for (Source<?, ?> own : meeting.keepsStateOfKey() ? meeting.own() : List.<Source<?, ?>>of()) {
-      OptionalInt other = otherPartition(new Way(own, hash, List.of(node.inputs().get(port))));
-      if (other.isPresent()) {
-        throw stop(node, meeting, "is also in %s-%s".formatted(own.topicName(), other.getAsInt()));
-      }
+    List<Node.Input> own = List.of(node.inputs().get(port));
+    for (Source<?, ?> source :
+        meeting.keepsStateOfKey() ? meeting.own() : List.<Source<?, ?>>of()) {
+      checkOtherPartitions(node, meeting, new Way(source, hash, own), "is also in");
     }
     for (Source<?, ?> partner : meeting.partners()) {
       BitSet found = sample.partitionsOf(partner, hash);
-      if (found.get(here)) {
+      boolean mayBeElsewhere =
+          found.isEmpty()
+              ? meeting.own().stream().noneMatch(each -> sample.keysApart(each, partner).isEmpty())
+              : !found.get(task.id.partition());
+      if (!mayBeElsewhere || hasRow(meeting, key)) {
         continue;
       }
-      if (!found.isEmpty() && !hasRow(meeting, key)) {
-        List<Node.Input> others = new ArrayList<>(node.inputs());
-        others.remove(port);
-        OptionalInt other = otherPartition(new Way(partner, hash, others));
-        if (other.isPresent()) {
-          throw stop(node, meeting, "is in %s-%s".formatted(partner.topicName(), other.getAsInt()));
-        }
-      } else if (meeting.own().stream().allMatch(own -> sample.arePlacedDifferently(own, partner))
-          && !hasRow(meeting, key)) {
-        throw stop(
+      List<Node.Input> others = new ArrayList<>(node.inputs());
+      others.remove(port);
+      Side ofPartner = new Side(partner, others);
+      if (!found.isEmpty()) {
+        checkOtherPartitions(node, meeting, new Way(partner, hash, others), "is in");
+      } else if (!isExpectedHere(partner, key) || !comparisons.isPlacedAsExpected(ofPartner)) {
+        boolean isCertain =
+            isLenient // Any other application stops in both cases.
+                && meeting.own().stream()
+                    .allMatch(
+                        each -> comparisons.areCertainlyApart(new Side(each, own), ofPartner));
+        onSplit(
             node,
             meeting,
+            isCertain ? Reach.YES : Reach.PERHAPS,
             "may be in another partition of %s, as many keys are".formatted(partner.topicName()));
       }
     }
   }
 
-  /** Where the sample has a record that isn't dropped on its way. */
-  private OptionalInt otherPartition(Way way) {
+  /** Looks at the sampled records of a key that other partitions have. */
+  private void checkOtherPartitions(Node node, Placement.Meeting meeting, Way way, String isIn) {
     BitSet others = sample.partitionsOf(way.source(), way.hash());
     others.clear(task.id.partition());
     if (others.isEmpty()) {
-      return OptionalInt.empty();
+      return;
     }
     for (StoredRecord record :
-        sample.recordsOf(way.source(), way.hash(), harmless.getOrDefault(way, 0))) {
-      if (others.get(record.partition())
-          && way.inputs().stream()
-              .anyMatch(new DryRun(stages, task.setup.policy(), record)::mayReach)) {
-        return OptionalInt.of(record.partition());
+        sample.recordsOf(way.source(), way.hash(), passed.getOrDefault(way, 0))) {
+      if (others.get(record.partition())) {
+        onSplit(
+            node,
+            meeting,
+            reach(record, way.inputs()),
+            "%s %s-%s".formatted(isIn, record.topic(), record.partition()));
       }
-      harmless.merge(way, 1, Integer::sum);
+      passed.merge(way, 1, Integer::sum);
     }
-    return OptionalInt.empty();
+  }
+
+  private Reach reach(StoredRecord record, List<Node.Input> inputs) {
+    return new DryRun(task, stages, record).reach(inputs);
+  }
+
+  /**
+   * @param reach whether the records of the other partition come to the node
+   */
+  private void onSplit(Node node, Placement.Meeting meeting, Reach reach, String where) {
+    if (reach == Reach.NO) {
+      return;
+    }
+    if (!isLenient
+        || (reach == Reach.YES && !task.layout().topology().placement().isProcessor(node))) {
+      throw stop(node, meeting, where);
+    }
+    var subject = new Doubt.Subject(Doubt.Kind.MISPLACED_KEYS, meeting.topics());
+    if (doubted.add(subject)) {
+      untold.add(
+          new Doubt(
+              subject,
+              "The key at %s %s. Results are right if the records of one of the partitions are dropped before %s, or ignored there. If so, set GOFKA_STREAMS_TRUST_PARTITIONING=%s or app.trustPartitioning(…). Otherwise results are wrong. %s"
+                  .formatted(
+                      StepRunner.place(task.step),
+                      where,
+                      node,
+                      String.join(",", meeting.topics()),
+                      remedy(meeting))));
+    }
+  }
+
+  boolean hasUntoldDoubts() {
+    return !untold.isEmpty();
+  }
+
+  void tellDoubts() {
+    if (hasUntoldDoubts()) {
+      untold.forEach(doubt -> task.effects.add(new TaskEffect.Doubted(doubt)));
+      untold.clear();
+    }
   }
 
   /** A producer may write each row to all partitions, and the sample may lack some of them. */
@@ -152,20 +209,24 @@ final class MeetingCheck {
   }
 
   private StoreException stop(Node node, Placement.Meeting meeting, String where) {
-    List<Source<?, ?>> topics =
-        Stream.concat(meeting.own().stream(), meeting.partners().stream()).distinct().toList();
-    List<Source<?, ?>> foreign = topics.stream().filter(sample::hasForeignKeys).toList();
     return new StoreException(
-        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. If mapAsync, a join or a processor drops such records, set app.trustPartitioning(…) or GOFKA_STREAMS_TRUST_PARTITIONING=%s to go on with the stored state. Otherwise the records have to move. Add .repartition(name) to %s, and give new names to the state that is computed from it; the state of a stream then begins empty. Or add it, and compute everything again after: %s"
+        "Task %s stops: the key at %s %s, so %s would miss records of that key. A producer has another partitioner, or writes other bytes than the key's codec. If mapAsync, a join or a processor drops such records, set app.trustPartitioning(…) or GOFKA_STREAMS_TRUST_PARTITIONING=%s to go on with the stored state. Otherwise the records have to move. %s"
             .formatted(
                 task.id,
                 StepRunner.place(task.step),
                 where,
                 node,
-                topics.stream().map(Source::topicName).collect(Collectors.joining(",")),
-                (foreign.isEmpty() ? topics : foreign)
-                    .stream().map(Source::name).collect(Collectors.joining(" and to ")),
-                ShellCommand.of("gofka streams reset %s", task.layout().topology().name())),
+                String.join(",", meeting.topics()),
+                remedy(meeting)),
         null);
+  }
+
+  private String remedy(Placement.Meeting meeting) {
+    List<Source<?, ?>> foreign = meeting.sources().stream().filter(sample::hasForeignKeys).toList();
+    return "Add .repartition(name) to %s, and give new names to the state that is computed from it; the state of a stream then begins empty. Or add it, and compute everything again after: %s"
+        .formatted(
+            (foreign.isEmpty() ? meeting.sources() : foreign)
+                .stream().map(Source::name).collect(Collectors.joining(" and to ")),
+            ShellCommand.of("gofka streams reset %s", task.layout().topology().name()));
   }
 }

@@ -22,7 +22,7 @@ final class PartitionBounds {
   private final Map<String, OutputTime> times = new TreeMap<>();
 
   /** The last header of each writer that the instance hasn't been told yet. */
-  private final Map<String, TimeHeader> untold = new TreeMap<>();
+  private final Map<String, TaskEffect.HeaderRead> untold = new TreeMap<>();
 
   private final Map<String, InputBounds.Writer> known = new HashMap<>();
 
@@ -89,10 +89,14 @@ final class PartitionBounds {
   }
 
   /** Of the next record. The writer holds time back at once, and its floor counts behind it. */
-  void onHeader(TimeHeader header, long offset) {
+  void onHeader(TimeHeader header, long offset, WriterLead lead) {
     if (!settings.ignoredWriters().contains(header.application())) {
       times.putIfAbsent(header.application(), OutputTime.NONE);
-      untold.put(header.application(), header);
+      TaskEffect.HeaderRead before = untold.get(header.application());
+      untold.put(
+          header.application(),
+          new TaskEffect.HeaderRead(
+              topic(), header, before == null ? lead : lead.plus(before.lead())));
       lastHeader = header;
       lastHeaderOffset = offset;
       known.computeIfPresent(
@@ -120,7 +124,7 @@ final class PartitionBounds {
 
   void tell(List<TaskEffect> effects) {
     if (!untold.isEmpty()) {
-      untold.values().forEach(last -> effects.add(new TaskEffect.HeaderRead(topic(), last)));
+      effects.addAll(untold.values());
       untold.clear();
     }
   }

@@ -148,9 +148,14 @@ public final class Task {
     return task.id;
   }
 
-  /** Before the first step. Without a sample, keys that producers have placed aren't compared. */
-  public void checkKeysBy(KeySample sample) {
-    task.meetings.use(sample, stages);
+  /**
+   * Before the first step. Without a sample, keys that producers have placed aren't compared.
+   *
+   * @param isLenient the task goes on with a {@link Doubt} where it can't tell whether a key is
+   *     split
+   */
+  public void checkKeysBy(KeySample sample, boolean isLenient) {
+    task.meetings.use(sample, stages, isLenient);
   }
 
   /**
@@ -377,6 +382,7 @@ public final class Task {
 
   public List<TaskEffect> takeEffects() {
     joins.askForBacklog();
+    task.meetings.tellDoubts();
     allInputs.forEach(Input::tellHeaders);
     if (progress.hasOutputs() && sealedEntries == null && !hasUncommittedWork()) {
       progress.onIdle();
@@ -426,9 +432,11 @@ public final class Task {
         || sealed.offset() != inputs.get(input).offset().offset();
   }
 
-  /** Whether the batch before has been committed, and no call is open. */
+  /** Whether the batch before has been committed, no call is open, and all doubts are told. */
   public boolean canSeal() {
-    return sealedEntries == null && calling.stream().allMatch(stage -> stage.calls.isEmpty());
+    return sealedEntries == null
+        && !task.meetings.hasUntoldDoubts()
+        && calling.stream().allMatch(stage -> stage.calls.isEmpty());
   }
 
   /** It can't be sealed before this time, because a call waits for its next try. */

@@ -314,7 +314,8 @@ public final class Description implements Streams {
         policy,
         requiresKeys,
         Set.copyOf(trustedTopics),
-        time);
+        time,
+        false);
   }
 
   Node add(

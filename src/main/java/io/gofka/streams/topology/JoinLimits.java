@@ -1,34 +1,33 @@
 package io.gofka.streams.topology;
 
-import io.gofka.client.GofkaException;
 import io.gofka.streams.topology.JoinPlan.Delayed;
 import io.gofka.streams.topology.JoinPlan.Lane;
 import io.gofka.streams.topology.JoinPlan.Read;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
-/** Refuses an application whose joins would see rows of another time. */
+/** Finds the joins that would see rows of another time. */
 final class JoinLimits {
   private JoinLimits() {}
 
-  /**
-   * @throws GofkaException.Refused if a task couldn't follow the {@link JoinPlan}
-   */
-  static void check(Layout layout) {
+  /** Cause and remedy, if a task couldn't follow the {@link JoinPlan}. */
+  static Optional<String> find(Layout layout) {
     JoinPlan plan = layout.topology().joins();
     if (!plan.unordered().isEmpty()) {
-      throw refused(
+      return Optional.of(
           "the inputs of %s depend on each other. Compute one of them in another application"
               .formatted(plan.unordered().get(0)));
     }
     for (Delayed way : plan.delayed()) {
       Node keeper = plan.keeperOf(way.node()).orElseThrow();
       if (needsQueue(layout, way, layout.tasksWith(keeper))) {
-        throw refused(
+        return Optional.of(
             "records have to wait in the state of %s, which has fewer partitions than their input. Add .repartition(name) between %s and %s"
                 .formatted(keeper, way.input().node(), way.node()));
       }
     }
+    return Optional.empty();
   }
 
   /** Without a queue, a task still takes the topics of the user in the order of timestamps. */
@@ -51,10 +50,5 @@ final class JoinLimits {
       }
     }
     return found;
-  }
-
-  private static GofkaException refused(String causeAndRemedy) {
-    return new GofkaException.Refused(
-        "A join would see rows of another time: " + causeAndRemedy, null);
   }
 }

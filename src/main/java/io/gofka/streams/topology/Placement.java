@@ -42,7 +42,16 @@ public final class Placement {
       List<Source<?, ?>> own,
       List<Source<?, ?>> partners,
       List<TableView<?, ?, ?>> tables,
-      boolean keepsStateOfKey) {}
+      boolean keepsStateOfKey) {
+    /** Each once. */
+    public List<Source<?, ?>> sources() {
+      return Stream.concat(own.stream(), partners.stream()).distinct().toList();
+    }
+
+    public List<String> topics() {
+      return sources().stream().map(Source::topicName).sorted().toList();
+    }
+  }
 
   private record Port(Node node, int number) {}
 
@@ -54,24 +63,34 @@ public final class Placement {
   private final Set<String> placedByProducer = new HashSet<>();
   private final Map<Port, Entry> entries = new HashMap<>();
   private final Set<Node> visited = new HashSet<>();
+  private final Map<String, NameKind> kinds = new HashMap<>();
 
   Placement(Topology topology, List<Graph.Name> names) {
     this.topology = topology;
     topology.nodes().stream()
         .filter(node -> node.needsKeysTogether() && hasInternalSource(node))
         .forEach(this::findEntries);
-    Set<String> statesOfKeys =
-        names.stream()
-            .filter(name -> STATES_OF_KEYS.contains(name.kind()))
-            .map(Graph.Name::name)
-            .collect(Collectors.toSet());
+    names.forEach(name -> kinds.put(name.name(), name.kind()));
     for (Node node : topology.nodes()) {
       if (node.needsKeysTogether() && !hasInternalSource(node)) {
         node.state().ifPresent(state -> placedByProducer.add(state.changelog()));
-        findMeetings(
-            node, node.state().map(StateSpec::name).filter(statesOfKeys::contains).isPresent());
+        findMeetings(node, hasState(node, STATES_OF_KEYS));
       }
     }
+  }
+
+  private boolean hasState(Node node, Set<NameKind> among) {
+    return node.state().map(state -> kinds.get(state.name())).filter(among::contains).isPresent();
+  }
+
+  /** Whether each record that comes to the node changes a row, whatever the user's functions do. */
+  public boolean changesRowForEachRecord(Node node) {
+    return hasState(node, Set.of(NameKind.TABLE, NameKind.AGGREGATE));
+  }
+
+  /** A processor may ignore the records that it gets. */
+  public boolean isProcessor(Node node) {
+    return hasState(node, Set.of(NameKind.PROCESS));
   }
 
   private void findMeetings(Node node, boolean keepsStateOfKey) {

@@ -27,6 +27,7 @@ public final class Topology {
   private final boolean requiresKeys;
   private final Set<String> trustedTopics;
   private final TimeSettings time;
+  private final boolean isStrict;
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
   private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
@@ -47,7 +48,8 @@ public final class Topology {
       HandlerPolicy policy,
       boolean requiresKeys,
       Set<String> trustedTopics,
-      TimeSettings time) {
+      TimeSettings time,
+      boolean isStrict) {
     this.name = name;
     this.nodes = nodes;
     this.names = names;
@@ -57,6 +59,7 @@ public final class Topology {
     this.requiresKeys = requiresKeys;
     this.trustedTopics = trustedTopics;
     this.time = time;
+    this.isStrict = isStrict;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
       Set<Source<?, ?>> before = new LinkedHashSet<>();
@@ -169,6 +172,11 @@ public final class Topology {
     return time;
   }
 
+  /** Whether the instance stops or waits in doubt, whichever release has run the application. */
+  public boolean isStrict() {
+    return isStrict;
+  }
+
   /** Adds the settings that system properties and environment variables can give. */
   public Topology withDefaultsOf(Variables variables) {
     TimeSettings changed =
@@ -178,7 +186,8 @@ public final class Topology {
     Set<String> trusted = new HashSet<>(trustedTopics);
     trusted.addAll(
         namesIn(variables, "gofka.streams.trust.partitioning", "GOFKA_STREAMS_TRUST_PARTITIONING"));
-    return changed.equals(time) && trusted.equals(trustedTopics)
+    boolean strict = variables.isTrue("gofka.streams.strict", "GOFKA_STREAMS_STRICT");
+    return changed.equals(time) && trusted.equals(trustedTopics) && strict == isStrict
         ? this
         : new Topology(
             name,
@@ -189,7 +198,8 @@ public final class Topology {
             policy,
             requiresKeys,
             trusted,
-            changed);
+            changed,
+            strict);
   }
 
   private static List<String> namesIn(Variables variables, String property, String variable) {

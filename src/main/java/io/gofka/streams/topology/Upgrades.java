@@ -221,12 +221,17 @@ public final class Upgrades {
     }
   }
 
+  /** Whether the records in one of the {@link #unreadTopics} are a reason to refuse the start. */
+  public boolean mustBeEmpty(String topic) {
+    return !mayBeLeftByOldUpgrade(topic)
+        || versions.stream().anyMatch(version -> version.leadsToResultsOf(next, topic));
+  }
+
   /** Release 0.2.0, which has stored no codecs, has let upgrades abandon records. */
-  private boolean mustBeEmpty(String topic) {
-    return versions.get(versions.size() - 1).internalTopics().contains(topic)
-        || versions.stream().anyMatch(version -> version.leadsToResultsOf(next, topic))
-        || unused().stream()
-            .anyMatch(
+  public boolean mayBeLeftByOldUpgrade(String topic) {
+    return !versions.get(versions.size() - 1).internalTopics().contains(topic)
+        && unused().stream()
+            .noneMatch(
                 name ->
                     !name.codecs().isEmpty()
                         && InternalTopics.of(topology.name(), name).contains(topic));

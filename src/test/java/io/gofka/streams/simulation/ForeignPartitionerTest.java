@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,9 +58,22 @@ class ForeignPartitionerTest {
   private Scene scene = new Scene(0, PARTITIONS, ROWS, IN);
 
   private void write(Topic<String, String> topic, Partitioner partitioner, int from, int to) {
+    write(topic, partitioner, from, to, key -> key);
+  }
+
+  private void writeNoise(Topic<String, String> topic, Partitioner partitioner, int from, int to) {
+    write(topic, partitioner, from, to, key -> "noise");
+  }
+
+  private void write(
+      Topic<String, String> topic,
+      Partitioner partitioner,
+      int from,
+      int to,
+      UnaryOperator<String> valueOfKey) {
     for (int number = from; number < to; number++) {
       String key = "k" + number;
-      scene.append(topic.record(key, key).partition(partitioner.of(key)));
+      scene.append(topic.record(key, valueOfKey.apply(key)).partition(partitioner.of(key)));
     }
     scene.pass(1);
   }
@@ -303,13 +317,69 @@ class ForeignPartitionerTest {
     assertEquals(List.of(), scene.output);
   }
 
+  private Table<String, String> rowsWithoutNoise() {
+    return withoutNoise(app.stream(ROWS), "filter")
+        .withCodec(Codec.string())
+        .aggregate("last", Aggregate.last());
+  }
+
+  @Test
+  void joinRunsIfOnlyDroppedRecordsOfTheStreamAreMisplaced() {
+    join(withoutNoise(app.stream(IN), "filter"), app.table(ROWS));
+    write(ROWS, Partitioner.USUAL, 0, KEYS);
+    writeNoise(IN, Partitioner.FOREIGN, 0, KEYS);
+    write(IN, Partitioner.USUAL, KEYS, KEYS + 1);
+    startThree(app);
+
+    scene.assertRuns();
+    assertEquals(List.of("missed"), scene.output);
+  }
+
+  @Test
+  void joinRunsIfOnlyDroppedRecordsOfTheTableAreMisplaced() {
+    join(app.stream(IN), rowsWithoutNoise());
+    writeNoise(ROWS, Partitioner.FOREIGN, 0, KEYS);
+    write(ROWS, Partitioner.USUAL, KEYS, 2 * KEYS);
+    write(IN, Partitioner.USUAL, 0, 3 * KEYS);
+    startThree(app);
+
+    scene.assertRuns();
+    assertEquals(KEYS, Collections.frequency(scene.output, "found"));
+    assertEquals(2 * KEYS, Collections.frequency(scene.output, "missed"));
+  }
+
+  /** The sample lacks the rows of the records that the filter keeps. */
+  @ParameterizedTest
+  @CsvSource({"FOREIGN,USUAL", "USUAL,FOREIGN", "FOREIGN,THIRD"})
+  void filterOfTheStreamDoesNotHideAnotherPartitioner(Partitioner ofRows, Partitioner ofStream) {
+    join(withoutNoise(app.stream(IN), "filter"), app.lookupTable(ROWS));
+    write(ROWS, ofRows, 0, 20_000);
+    writeNoise(IN, ofStream, 0, 100);
+    write(IN, ofStream, 19_900, 20_000);
+    startThree(app);
+
+    scene.assertAllStop("may be in another partition of rows");
+    assertEquals(List.of(), scene.output);
+  }
+
+  /** The sample has only rows that the filter drops. */
+  @ParameterizedTest
+  @CsvSource({"FOREIGN,USUAL", "USUAL,FOREIGN", "FOREIGN,THIRD"})
+  void filterOfTheTableDoesNotHideAnotherPartitioner(Partitioner ofRows, Partitioner ofStream) {
+    join(app.stream(IN), rowsWithoutNoise());
+    writeNoise(ROWS, ofRows, 0, 19_900);
+    write(ROWS, ofRows, 19_900, 20_000);
+    write(IN, ofStream, 19_900, 20_000);
+    write(IN, ofStream, 0, 100);
+    startThree(app);
+
+    scene.assertAllStop("may be in another partition of rows");
+    assertEquals(List.of(), scene.output);
+  }
+
   @Test
   void joinDoesNotMissAPartnerThatIsFilteredOut() {
-    join(
-        app.stream(IN),
-        withoutNoise(app.stream(ROWS), "filter")
-            .withCodec(Codec.string())
-            .aggregate("last", Aggregate.last()));
+    join(app.stream(IN), rowsWithoutNoise());
     scene.send(ROWS.record("k0", "noise").partition(Partitioner.FOREIGN.of("k0")));
     write(IN, Partitioner.USUAL, 0, 1);
     startThree(app);

@@ -96,9 +96,11 @@ final class Scene {
 
   /** The record has to name its partition. No time passes. */
   void append(NewRecord record) {
-    EncodedRecord encoded =
-        RecordToSend.of(record).encode(SimulatedCluster.timestampMs(world.nowMicros()));
-    cluster.logOf(encoded).append(encoded, null);
+    append(RecordToSend.of(record).encode(SimulatedCluster.timestampMs(world.nowMicros())));
+  }
+
+  void append(EncodedRecord record) {
+    cluster.logOf(record).append(record, null);
   }
 
   void send(NewRecord record) {

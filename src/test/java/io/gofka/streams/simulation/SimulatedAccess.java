@@ -120,9 +120,10 @@ final class SimulatedAccess implements ClusterAccess {
   @Override
   public Future<Void> send(List<EncodedRecord> records) {
     List<EncodedRecord> sent = List.copyOf(records);
-    return change(
-        "sends " + sent.size() + " records",
-        () -> sent.forEach(record -> cluster.logOf(record).append(record, null)));
+    Runnable append = () -> sent.forEach(record -> cluster.logOf(record).append(record, null));
+    return cluster
+        .sendsAllowed()
+        .compose(any -> change("sends " + sent.size() + " records", append));
   }
 
   private Future<Void> change(String what, Runnable change) {

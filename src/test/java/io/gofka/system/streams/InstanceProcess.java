@@ -53,7 +53,11 @@ final class InstanceProcess implements AutoCloseable {
     /** Joins by a foreign key, and behind a {@code keyBy}; see {@link ReleaseUpgradeIT}. */
     SHOP,
     /** The writer or the reader of {@link Sales}, by the application's name. */
-    SALES
+    SALES,
+    /** One of {@link DoubtedPrograms}, by the application's name. */
+    DOUBTED,
+    /** See {@link DoubtedPrograms#describeTrial}. */
+    TRIAL
   }
 
   private final ForkedProcess process;
@@ -183,6 +187,14 @@ final class InstanceProcess implements AutoCloseable {
     Streams app = Streams.named(name);
     if (program == Program.SALES) {
       Sales.describe(app, name);
+      return app;
+    }
+    if (program == Program.DOUBTED) {
+      DoubtedPrograms.describe(app, name);
+      return app;
+    }
+    if (program == Program.TRIAL) {
+      DoubtedPrograms.describeTrial(app);
       return app;
     }
     if (program == Program.SHOP) {

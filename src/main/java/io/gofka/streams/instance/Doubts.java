@@ -15,12 +15,17 @@ import java.util.Map;
  * since. They stay in {@code APP.streams} until an instance finds them answered.
  */
 final class Doubts {
+  private static final long REPEAT_EVERY_MS = 60_000;
+
   private final Topology topology;
   private final Scope scope;
   private final ClusterAccess access;
   private final Warnings warnings;
   private final StatusRecords records;
   private final Map<Doubt.Subject, Doubt> open = new LinkedHashMap<>();
+
+  /** By this instance's version or settings. */
+  private final List<Doubt.Subject> answered = new ArrayList<>();
 
   /** In the order of the changes, which a repeated request must not overtake. */
   private final List<EncodedRecord> unstored = new ArrayList<>();
@@ -54,22 +59,44 @@ final class Doubts {
    */
   void onStarted(List<String> unreadTopics) {
     for (Doubt doubt : List.copyOf(open.values())) {
-      if (!topology.isStrict() && applies(doubt.subject(), unreadTopics)) {
+      if (applies(doubt.subject(), unreadTopics)) {
         warnings.warnNow(doubt.text());
       } else {
+        answered.add(doubt.subject());
         withdraw(doubt.subject());
       }
     }
     showTexts();
+    if (isLenient || !answered.isEmpty() || !open.isEmpty()) {
+      scope.every(REPEAT_EVERY_MS, this::repeat);
+    }
+  }
+
+  /**
+   * Instances with and without an answer overwrite each other while they run together. The view of
+   * the instances that stay must be stored last.
+   */
+  private void repeat() {
+    if (areStored()) {
+      long timestampMs = scope.now().timestampMs();
+      answered.forEach(subject -> store(records.answered(subject, timestampMs)));
+      open.values().stream()
+          // Only the instances that follow the writer see a new right.
+          .filter(doubt -> doubt.subject().kind() != Doubt.Kind.WRITER_UNREADABLE)
+          .forEach(doubt -> store(records.doubt(doubt, timestampMs)));
+    }
   }
 
   private boolean applies(Doubt.Subject subject, List<String> unreadTopics) {
     List<String> names = subject.names();
     return switch (subject.kind()) {
       case MISPLACED_KEYS ->
-          topology.placement().meetings().stream().anyMatch(each -> each.topics().equals(names));
+          !topology.trustsAll(names)
+              && topology.placement().meetings().stream()
+                  .anyMatch(each -> each.topics().containsAll(names));
       case WRITER_BEHIND_ITS_RECORDS, WRITER_UNREADABLE ->
-          names.size() == 2
+          !topology.isStrict()
+              && names.size() == 2
               && topology.inputsWithTime().contains(names.get(0))
               && !topology.time().ignoredWriters().contains(names.get(1));
       case LEFT_RECORDS -> names.stream().anyMatch(unreadTopics::contains);
@@ -83,6 +110,7 @@ final class Doubts {
 
   void raise(Doubt doubt) {
     if (open.putIfAbsent(doubt.subject(), doubt) == null) {
+      answered.remove(doubt.subject());
       warnings.warnNow(doubt.text());
       store(records.doubt(doubt, scope.now().timestampMs()));
     }

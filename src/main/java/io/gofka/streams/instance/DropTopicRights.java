@@ -2,9 +2,13 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
+import io.gofka.common.Uuids;
+import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.status.DropRecords;
 import io.gofka.streams.topology.InternalTopics;
 import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -49,6 +53,18 @@ final class DropTopicRights {
                     return result;
                   });
         });
+  }
+
+  /**
+   * A right to create topics is no right to write to them, so a tombstone without effect tries it.
+   */
+  Future<Void> tryWriting(ClusterAccess access, long timestampMs) {
+    var tombstone = new DropRecords(application, Uuids.ZERO).takenOver("", timestampMs);
+    return tolerate(access.send(List.of(tombstone)), List.of(topic), Future::succeededFuture);
+  }
+
+  boolean areInDoubt() {
+    return isOptional && !areMissing;
   }
 
   private void onMissing(Throwable cause) {

@@ -192,8 +192,19 @@ final class Topics {
                   if (!hasDropCounts()) {
                     own.remove(dropCounts.topic);
                   }
-                  await(own.keySet(), () -> describeUntilStable(ofFills, onAllThere));
+                  await(
+                      own.keySet(),
+                      () -> tryDropCounts(() -> describeUntilStable(ofFills, onAllThere)));
                 }));
+  }
+
+  private void tryDropCounts(Runnable next) {
+    if (dropCounts.areInDoubt()) {
+      scope.ask(
+          () -> dropCounts.tryWriting(access, scope.now().timestampMs()), tried -> next.run());
+    } else {
+      next.run();
+    }
   }
 
   private Stream<Fill> existingFills() {

@@ -203,6 +203,15 @@ public final class KeySample {
     return recordsByTopic.get(source.topicName()).get(number);
   }
 
+  /** Whether the topic may have records that the sample has no room for. */
+  synchronized boolean isFull(Source<?, ?> source) {
+    return endOffsets.entrySet().stream()
+        .anyMatch(
+            end ->
+                end.getValue() == Long.MAX_VALUE
+                    && end.getKey().topic().equals(source.topicName()));
+  }
+
   synchronized boolean hasForeignKeys(Source<?, ?> source) {
     return withForeignKeys.contains(source.topicName());
   }

@@ -44,12 +44,15 @@ final class PlacementComparisons {
 
   /**
    * Whether the records that come to the join are in the partitions that the application would
-   * choose. It isn't enough that all foreign records are dropped: their producer may also write
-   * records that the sample lacks. So other records have to show the rule.
+   * choose. If the topic has foreign keys, all their records must be dropped, the sample must have
+   * the whole topic, and other records have to show the rule.
    */
   boolean isPlacedAsExpected(Side side) {
     if (!sample.hasForeignKeys(side.source())) {
       return true;
+    }
+    if (sample.isFull(side.source())) {
+      return false;
     }
     Tally tally = tallies.computeIfAbsent(side, first -> new Tally());
     while (!tally.hasForeignKey && tally.records < sample.size(side.source())) {

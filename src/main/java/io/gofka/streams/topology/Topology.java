@@ -168,6 +168,10 @@ public final class Topology {
     return trustedTopics.contains(source.topicName());
   }
 
+  public boolean trustsAll(List<String> topics) {
+    return trustedTopics.containsAll(topics);
+  }
+
   public TimeSettings time() {
     return time;
   }

@@ -283,6 +283,38 @@ class DoubtsTest {
     assertEquals(Strictness.STRICT, Releases.status(scene.cluster, Shop.NAME).strictness());
   }
 
+  /** Strictness answers a doubt about a writer, but the state may still be wrong. */
+  @Test
+  void doubtAboutKeysOutlivesStrictness() {
+    Streams app = from030(counting("process"));
+    startThree(app);
+    sendNoiseBetweenTwoRecords();
+    scene.closeAll();
+    scene.environment = Map.of("GOFKA_STREAMS_STRICT", "true");
+    startThree(app);
+
+    assertEquals(List.of(MISPLACED_KEYS), stored());
+  }
+
+  @Test
+  void doubtReturnsIfTheInstanceWithTheAnswerIsWithdrawnAndGoesIfThatInstanceStays() {
+    Streams app = from030(counting("process"));
+    List<Scene.Started> old = startThree(app);
+    sendNoiseBetweenTwoRecords();
+    scene.environment = Map.of("GOFKA_STREAMS_TRUST_PARTITIONING", "in");
+    Scene.Started tried = scene.start(app);
+    scene.pass(10);
+    tried.running().close();
+    scene.pass(90);
+    assertEquals(List.of(MISPLACED_KEYS), stored());
+
+    scene.start(app);
+    scene.pass(90);
+    old.forEach(each -> each.running().close());
+    scene.pass(90);
+    assertEquals(List.of(), stored());
+  }
+
   @Test
   void doubtOutlivesARunOf040() {
     Streams app = from030(counting("process"));
@@ -333,15 +365,23 @@ class DoubtsTest {
     }
   }
 
-  @Test
-  void applicationWithoutRightsForTheCountsOfDroppedRecordsRuns() {
-    scene.cluster.forbid(DROP_COUNTS);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void applicationWithoutRightsForTheCountsOfDroppedRecordsRuns(boolean mayCreateTopics) {
+    if (mayCreateTopics) {
+      scene.cluster.makeReadOnly(DROP_COUNTS);
+    } else {
+      scene.cluster.forbid(DROP_COUNTS);
+    }
     startThree(from030(counting("filter")));
     scene.send(IN.tombstone("k").partition(0));
     send(IN, "real", 0);
 
     scene.assertRuns();
     assertEquals(List.of("1"), scene.output);
+    if (mayCreateTopics) {
+      assertEquals(0, scene.cluster.log(new TopicPartition(DROP_COUNTS, 0)).ends().highWatermark());
+    }
   }
 
   /** Unless it is mended, two of its three tasks have no state for the records that wait. */

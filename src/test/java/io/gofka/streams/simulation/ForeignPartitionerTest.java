@@ -348,6 +348,21 @@ class ForeignPartitionerTest {
     assertEquals(2 * KEYS, Collections.frequency(scene.output, "missed"));
   }
 
+  /** In the sample, a second producer has only rows that the filter drops. */
+  @Test
+  void wellPlacedRowsDoNotVouchForRowsBeyondTheSample() {
+    join(app.stream(IN), rowsWithoutNoise());
+    write(ROWS, Partitioner.USUAL, 20_000, 20_000 + KEYS);
+    writeNoise(ROWS, Partitioner.FOREIGN, 0, 19_900);
+    write(ROWS, Partitioner.FOREIGN, 19_900, 20_000);
+    write(IN, Partitioner.USUAL, 19_900, 20_000);
+    write(IN, Partitioner.USUAL, 0, 100);
+    startThree(app);
+
+    scene.assertAllStop("may be in another partition of rows");
+    assertEquals(List.of(), scene.output);
+  }
+
   /** The sample lacks the rows of the records that the filter keeps. */
   @ParameterizedTest
   @CsvSource({"FOREIGN,USUAL", "USUAL,FOREIGN", "FOREIGN,THIRD"})

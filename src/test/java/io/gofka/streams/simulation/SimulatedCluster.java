@@ -50,6 +50,7 @@ final class SimulatedCluster {
   private final GroupOffsets offsets = new GroupOffsets();
   private final Changelogs changelogs = new Changelogs(this);
   private final Set<String> forbidden = new HashSet<>();
+  private final Set<String> readOnly = new HashSet<>();
   private Future<Void> sendsAllowed = Future.succeededFuture();
   private final SimulatedGroup group;
 
@@ -94,6 +95,15 @@ final class SimulatedCluster {
   /** This application may neither describe nor read the topic. */
   void forbid(String topic) {
     forbidden.add(topic);
+  }
+
+  /** This application's records for the topic are refused, except in transactions. */
+  void makeReadOnly(String topic) {
+    readOnly.add(topic);
+  }
+
+  boolean isReadOnly(String topic) {
+    return readOnly.contains(topic);
   }
 
   void allow(String topic) {

@@ -11,8 +11,8 @@ import java.util.function.IntFunction;
 /**
  * A request to a node. Use {@link #of}, or a constructor if the request depends on the version.
  *
- * <p>Record batches in it belong on the heap, in buffers that need no release: a request that fails
- * before it is sent doesn't release them. The same is true for those in the response.
+ * <p>A request that fails before it is sent doesn't release its record batches: the caller releases
+ * them, or keeps them on the heap. Record batches in the response need no release.
  *
  * @param request creates the request for the highest version that both sides know
  * @param response class of the response to {@code key}

@@ -1,6 +1,7 @@
 package io.gofka.client.connection;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.LargeBuffers;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.Wire;
@@ -11,6 +12,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Promise;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** A request without an answer yet. */
@@ -52,10 +54,25 @@ final class PendingRequest {
             .requestApiVersion(version)
             .correlationId(correlationId)
             .clientId(clientId);
-    return Unpooled.wrappedBuffer(
+    ByteBuf[] parts =
         Wire.frame(HEAP, header, key.requestHeaderVersion(version), request, version).stream()
             .map(ByteBuf.class::cast) // Clients send nothing from files.
-            .toArray(ByteBuf[]::new));
+            .toArray(ByteBuf[]::new);
+    if (Arrays.stream(parts).anyMatch(ByteBuf::isDirect)) {
+      // The socket would copy the whole frame if one part were on the heap.
+      Arrays.setAll(parts, i -> parts[i].isDirect() ? parts[i] : movedOffHeap(parts[i]));
+    }
+    return Unpooled.wrappedBuffer(parts);
+  }
+
+  private static ByteBuf movedOffHeap(ByteBuf part) {
+    try {
+      ByteBuf direct = LargeBuffers.direct(part.readableBytes()).writeBytes(part);
+      part.release();
+      return direct;
+    } catch (OutOfMemoryError full) {
+      return part; // If the socket lacks direct memory too, it fails the request.
+    }
   }
 
   /**

@@ -27,7 +27,10 @@ final class SocketTransport implements Transport {
 
   @Override
   public Future<Void> write(ByteBuf frame) {
-    return Channels.write(socket, frame);
+    Future<Void> written = Channels.write(socket, frame);
+    // Vert.x would keep it until all answers that have arrived are handled, while the node is idle.
+    Channels.of(socket).flush();
+    return written;
   }
 
   @Override

@@ -1,9 +1,12 @@
 package io.gofka.client.send;
 
+import io.gofka.client.connection.UserContext;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Records of one partition that are stored together or not at all. */
 final class Batch {
@@ -14,6 +17,9 @@ final class Batch {
   private final List<QueuedRecord> records = new ArrayList<>();
   private final long createdMs;
   private int sizeInBytes = RecordBatch.HEADER_BYTES;
+  private long heldBytes;
+  private long lastStartedMs;
+  private UserContext context; // Null if the records have different contexts.
   private boolean closed;
 
   private long producerId = RecordBatch.NO_PRODUCER_ID;
@@ -52,6 +58,21 @@ final class Batch {
     return sizeInBytes;
   }
 
+  /** A size that it never exceeds before compression, whatever its timestamps and headers are. */
+  int maxSizeInBytes() {
+    return QueuedRecord.maxSizeInBytes(count(), sizeInBytes);
+  }
+
+  /** What its records take in the buffer. */
+  long heldBytes() {
+    return heldBytes;
+  }
+
+  /** The context on which all its records are answered; empty if they have different contexts. */
+  Optional<UserContext> commonContext() {
+    return Optional.ofNullable(context);
+  }
+
   /** When its first record came into it. */
   long createdMs() {
     return createdMs;
@@ -70,8 +91,19 @@ final class Batch {
   }
 
   void add(QueuedRecord record) {
+    addContext(record.context());
     records.add(record);
     sizeInBytes += record.sizeInBytes();
+    heldBytes += record.heldBytes();
+    lastStartedMs = record.startedMs();
+  }
+
+  private void addContext(UserContext added) {
+    if (records.isEmpty()) {
+      context = added;
+    } else if (!Objects.equals(context, added)) {
+      context = null;
+    }
   }
 
   /** Whether it may grow by all records of the batch that follows it. */
@@ -80,11 +112,14 @@ final class Batch {
         && !next.closed
         && (long) sizeInBytes + next.sizeInBytes - RecordBatch.HEADER_BYTES <= maxBytes
         && count() + next.count() <= MergeLimit.MAX_RECORDS
-        && next.records.get(next.count() - 1).startedMs() - startedMs() <= MAX_OPEN_MS;
+        && next.lastStartedMs - startedMs() <= MAX_OPEN_MS;
   }
 
   void addAll(Batch next) {
+    addContext(next.context);
     records.addAll(next.records);
+    heldBytes += next.heldBytes;
+    lastStartedMs = next.lastStartedMs;
     sizeInBytes += next.sizeInBytes - RecordBatch.HEADER_BYTES;
   }
 

@@ -4,7 +4,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
-import io.gofka.common.Payload;
+import io.gofka.common.LargeBuffers;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ProduceRequest;
@@ -44,7 +44,9 @@ final class ProduceCall {
   /** Since KIP-516. */
   private static final int TOPIC_ID_VERSION = 13;
 
-  /** Garbage-collected, so that a request that is never written needs no release. */
+  /** Smaller requests don't repay the first chunk of Netty's pool, which has 4 MB. */
+  static final int MIN_DIRECT_BYTES = 32 * 1024;
+
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
 
   private final SortedMap<String, List<Batch>> topics = new TreeMap<>();
@@ -53,7 +55,7 @@ final class ProduceCall {
   private final int timeoutMs;
   private final short acks;
   private final Optional<ProducerIdentity> transaction;
-  private final IdentityHashMap<Batch, ByteBuf> written = new IdentityHashMap<>();
+  private final IdentityHashMap<Batch, WrittenBatch> written = new IdentityHashMap<>();
 
   /**
    * @param timeoutMs how long the leader waits for its followers
@@ -107,7 +109,25 @@ final class ProduceCall {
 
   /** Compresses the batches. May be called on another thread, before the request is sent. */
   void write() {
-    batches().forEach(batch -> written.put(batch, write(batch)));
+    boolean isDirect = !isCompressed() && sizeInBytes() >= MIN_DIRECT_BYTES;
+    batches().forEach(batch -> written.put(batch, write(batch, bufferFor(batch, isDirect))));
+  }
+
+  /** The socket takes a direct buffer as it is, and copies a buffer on the heap. */
+  private static ByteBuf bufferFor(Batch batch, boolean isDirect) {
+    if (isDirect) {
+      try {
+        return LargeBuffers.direct(batch.maxSizeInBytes());
+      } catch (OutOfMemoryError full) {
+        // If the socket lacks direct memory too, the batch is retried. Here it would be given up.
+      }
+    }
+    return HEAP.buffer(batch.sizeInBytes());
+  }
+
+  /** Must be called when the request is answered or has failed. */
+  void releaseUnsent() {
+    written.values().forEach(WrittenBatch::release);
   }
 
   private ProduceRequest request(int version) {
@@ -121,10 +141,7 @@ final class ProduceCall {
     if (isCompressed()) {
       written.forEach(
           (batch, bytes) ->
-              batch
-                  .queue()
-                  .topic()
-                  .onCompressed((double) bytes.readableBytes() / batch.sizeInBytes()));
+              batch.queue().topic().onCompressed((double) bytes.size() / batch.sizeInBytes()));
     }
     ProduceRequest request = new ProduceRequest().acks(acks).timeoutMs(timeoutMs);
     transaction.ifPresent(identity -> request.transactionalId(identity.transactionalId()));
@@ -138,16 +155,16 @@ final class ProduceCall {
                 .add(
                     new PartitionProduceData()
                         .index(batch.queue().partition().partition())
-                        .records(Payload.of(written.get(batch))));
+                        .records(written.get(batch)));
           }
           request.topicData().add(topic);
         });
     return request;
   }
 
-  private ByteBuf write(Batch batch) {
+  private WrittenBatch write(Batch batch, ByteBuf buffer) {
     RecordBatchBuilder builder =
-        new RecordBatchBuilder(HEAP, batch.sizeInBytes())
+        new RecordBatchBuilder(HEAP, buffer)
             .compression(compression)
             .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
     if (transaction.isPresent()) {
@@ -157,7 +174,7 @@ final class ProduceCall {
       var content = record.content();
       builder.add(content.timestampMs(), content.key(), content.value(), record.headers());
     }
-    return builder.build();
+    return new WrittenBatch(builder.build());
   }
 
   /** Tells the answer to each batch that has one, and returns the others. */

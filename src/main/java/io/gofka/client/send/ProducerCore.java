@@ -42,6 +42,7 @@ final class ProducerCore {
   private final RequestPlan plan;
   // Never forgotten: the broker would take sequence numbers that begin again for duplicates.
   private final Map<String, TopicQueue> topics = new HashMap<>();
+  private TopicQueue lastTopic; // Null before the first record.
   private Optional<TransactionPartitions> transaction = Optional.empty();
   private boolean asksProducerId;
   private long askAgainMs = Long.MIN_VALUE;
@@ -72,14 +73,19 @@ final class ProducerCore {
   }
 
   private void place(QueuedRecord record, long nowMs) {
-    TopicQueue topic =
-        topics.computeIfAbsent(
-            record.content().topic(), name -> new TopicQueue(name, backoff, random));
+    TopicQueue topic = topicOf(record.content().topic());
     if (topic.isKnown(record)) {
       enqueue(topic, record, nowMs);
     } else {
       topic.unplaced().add(record);
     }
+  }
+
+  private TopicQueue topicOf(String name) {
+    if (lastTopic == null || !lastTopic.name().equals(name)) {
+      lastTopic = topics.computeIfAbsent(name, first -> new TopicQueue(name, backoff, random));
+    }
+    return lastTopic;
   }
 
   private void enqueue(TopicQueue topic, QueuedRecord record, long nowMs) {
@@ -90,8 +96,10 @@ final class ProducerCore {
         queue.adopt(transaction.get().identity());
         transaction.get().onRecord(queue.partition());
       }
+      if (queue.isEmpty()) {
+        plan.add(queue);
+      }
       queue.add(record, maxBytes, nowMs);
-      plan.add(queue);
     } catch (GofkaException unplaceable) {
       fail(List.of(record), unplaceable);
     }
@@ -233,9 +241,9 @@ final class ProducerCore {
 
   private void finish(Effect outcome) {
     if (outcome instanceof Stored stored) {
-      stored.batch().records().forEach(buffer::release);
+      buffer.release(stored.batch().heldBytes());
     } else if (outcome instanceof Failed failed) {
-      failed.records().forEach(buffer::release);
+      buffer.release(QueuedRecord.heldBytes(failed.records()));
     }
     effects.add(outcome);
   }

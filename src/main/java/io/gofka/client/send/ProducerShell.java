@@ -13,6 +13,7 @@ import io.gofka.client.observe.Observation;
 import io.gofka.client.observe.Observer;
 import io.gofka.client.observe.Span;
 import io.gofka.client.send.Effect.AddPartitions;
+import io.gofka.client.send.Effect.AskProducerId;
 import io.gofka.client.send.Effect.Failed;
 import io.gofka.client.send.Effect.LookUp;
 import io.gofka.client.send.Effect.Send;
@@ -309,7 +310,7 @@ final class ProducerShell {
     try {
       while (moreWork) {
         moreWork = false;
-        core.next(nowMs()).forEach(this::perform);
+        performAll(core.next(nowMs()));
       }
     } finally {
       working = false;
@@ -339,10 +340,18 @@ final class ProducerShell {
                 });
   }
 
-  private void perform(Effect effect) {
-    if (effect instanceof Send send) {
-      send(send);
-    } else if (effect instanceof Stored stored) {
+  /** Requests leave first, so that the nodes work while subscribers get their answers. */
+  private void performAll(List<Effect> effects) {
+    for (Effect effect : effects) {
+      if (effect instanceof Send send) {
+        send(send);
+      }
+    }
+    effects.forEach(this::performUnlessSend);
+  }
+
+  private void performUnlessSend(Effect effect) {
+    if (effect instanceof Stored stored) {
       onStored(stored);
     } else if (effect instanceof Failed failed) {
       onFailed(failed.records(), failed.cause());
@@ -350,7 +359,7 @@ final class ProducerShell {
       onNewPartitions.accept(add.partitions());
     } else if (effect instanceof LookUp lookUp) {
       questions.lookUp(lookUp);
-    } else {
+    } else if (effect instanceof AskProducerId) {
       questions.askProducerId();
     }
   }
@@ -372,6 +381,7 @@ final class ProducerShell {
         .compose(ready -> connections.send(send.nodeId(), call.call()))
         .onComplete(
             result -> {
+              call.releaseUnsent();
               long nowMs = nowMs();
               if (result.succeeded()) {
                 onAnswer(send, call, result.result(), nowMs);
@@ -426,7 +436,7 @@ final class ProducerShell {
                 failure.getMessage(), failure.code().orElse(null), false)
             : cause;
     records.forEach(record -> record.observation().end(told));
-    release(records);
+    release(QueuedRecord.heldBytes(records));
     subscribers.tell(
         records,
         (record, place) -> {
@@ -446,9 +456,9 @@ final class ProducerShell {
       long offset = stored.baseOffset() < 0 ? -1 : stored.baseOffset() + i;
       records.get(i).observation().onStored(content.key(), content.value(), partition, offset);
     }
-    release(records);
+    release(stored.batch().heldBytes());
     subscribers.tell(
-        records,
+        stored.batch(),
         (record, place) ->
             record.succeed(
                 new SentRecord(
@@ -461,11 +471,7 @@ final class ProducerShell {
                             : stored.logAppendTimeMs()))));
   }
 
-  private void release(List<QueuedRecord> records) {
-    long bytes = 0;
-    for (QueuedRecord record : records) {
-      bytes += record.heldBytes();
-    }
+  private void release(long bytes) {
     outbox.release(bytes);
     tellRoom();
   }

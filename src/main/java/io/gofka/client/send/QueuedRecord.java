@@ -17,6 +17,9 @@ abstract class QueuedRecord {
   /** What Kafka's format adds to key, value and headers, at most in practice. */
   private static final int FORMAT_BYTES = 21;
 
+  /** The same with the longest varints. */
+  private static final int MAX_FORMAT_BYTES = 36;
+
   /** Objects on the heap around key and value, and those of the subscriber. */
   private static final int OBJECT_BYTES = 350;
 
@@ -77,9 +80,19 @@ abstract class QueuedRecord {
     return sizeInBytes;
   }
 
+  /** The most that so many records take in a batch, if their sizes add up to so many bytes. */
+  static int maxSizeInBytes(int records, int bytes) {
+    int forLongHeaders = bytes / 2_048; // From 8 KiB on, a length takes up to 3 bytes more.
+    return bytes + records * (MAX_FORMAT_BYTES - FORMAT_BYTES) + forLongHeaders;
+  }
+
   /** In the buffer. */
   final int heldBytes() {
     return heldBytes;
+  }
+
+  static long heldBytes(List<QueuedRecord> records) {
+    return records.stream().mapToLong(record -> record.heldBytes).sum();
   }
 
   /** Of a record that has a key, and no partition yet. */

@@ -28,7 +28,7 @@ final class RequestPlan {
     this.nodes = nodes;
   }
 
-  /** A queue has got a batch. */
+  /** An empty queue gets a batch. It stays active until it is empty again. */
   void add(PartitionQueue queue) {
     active.add(queue);
   }

@@ -43,9 +43,9 @@ final class SendBuffer {
     return first;
   }
 
-  /** A record has left the buffer. */
-  void release(QueuedRecord record) {
-    heldBytes -= record.heldBytes();
+  /** Records have left the buffer. */
+  void release(long bytes) {
+    heldBytes -= bytes;
   }
 
   /** Records without room. */

@@ -29,6 +29,9 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
 
   private static final int MAX_REQUEST = 256;
 
+  /** Near {@link #MAX_AHEAD}, answers must make room for so many records before more are taken. */
+  static final int MIN_REQUEST = MAX_REQUEST / 2;
+
   private final ProducerShell shell;
   private final Consumer<QueuedRecord> target;
   private final MultiSubscriber<? super SentRecord> subscriber;
@@ -93,7 +96,9 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
     }
     order.add(item);
     taken.setRelease(taken.getPlain() + 1);
-    largestBytes = Math.max(largestBytes, item.heldBytes());
+    if (item.heldBytes() > largestBytes) { // Writing a volatile field is slow.
+      largestBytes = item.heldBytes();
+    }
     target.accept(item);
     if (outstanding.decrementAndGet() == 0) {
       shell.deliver(context, this::advance);
@@ -189,7 +194,11 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
   private void takeMore() {
     int coming = outstanding.get();
     long ahead = taken.get() - answered + coming;
-    if (wanted.get() == 0 || ended || failing || coming > MAX_REQUEST / 2) {
+    if (MAX_AHEAD - ahead < MIN_REQUEST
+        || wanted.get() == 0
+        || ended
+        || failing
+        || coming > MAX_REQUEST / 2) {
       return;
     }
     // The sizes of the next records are unknown: they may all be as large as the largest so far.

@@ -22,6 +22,16 @@ final class Subscribers {
     this.loop = loop;
   }
 
+  /** As {@link #tell(List, ObjIntConsumer)}. */
+  void tell(Batch batch, ObjIntConsumer<QueuedRecord> answer) {
+    List<QueuedRecord> records = batch.records();
+    if (batch.commonContext().isPresent() && !loop.hasExecutor()) {
+      loop.deliver(root(records.get(0)), () -> tellAll(records, answer));
+    } else {
+      tell(records, answer);
+    }
+  }
+
   /**
    * @param answer is called with each record and its place in the list
    */

@@ -39,8 +39,16 @@ public final class RecordBatchBuilder {
    * @param expectedBytes size of the batch before compression; a larger one costs copies
    */
   public RecordBatchBuilder(ByteBufAllocator allocator, int expectedBytes) {
+    this(allocator, allocator.buffer(expectedBytes));
+  }
+
+  /**
+   * @param allocator for the compressed batch
+   * @param empty takes the batch before compression, from index 0 on; the builder owns it
+   */
+  public RecordBatchBuilder(ByteBufAllocator allocator, ByteBuf empty) {
     this.allocator = allocator;
-    this.batch = allocator.buffer(expectedBytes).writeZero(RecordBatch.HEADER_BYTES);
+    this.batch = empty.writeZero(RecordBatch.HEADER_BYTES);
   }
 
   public RecordBatchBuilder compression(Compression value) {

@@ -10,6 +10,7 @@ import io.gofka.protocol.record.compression.Compression;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,11 +19,11 @@ class SendBudgetTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int BATCH_BYTES = 16_384;
 
-  private static long bytesPerRecord(Codec codec, int valueBytes) {
+  private static long bytesPerRecord(Codec codec, int valueBytes, int batchBytes) {
     Random random = new Random(1);
     TopicQueue topic = new TopicQueue("t", RetryBackoff.UNSET, random);
     var queue = new PartitionQueue(topic, new TopicPartition("t", 0), RetryBackoff.UNSET, random);
-    int records = BATCH_BYTES / valueBytes;
+    int records = batchBytes / valueBytes;
     long best = Long.MAX_VALUE;
     for (int round = 0; round < 10; round++) {
       long before = THREADS.getCurrentThreadAllocatedBytes();
@@ -31,8 +32,10 @@ class SendBudgetTest {
         batch.add(new TestRecord(i, "t", 0, valueBytes));
       }
       batch.number(7, (short) 0, 0);
-      new ProduceCall(List.of(batch), Compression.of(codec), 1_000).write();
+      var call = new ProduceCall(List.of(batch), Compression.of(codec), 1_000);
+      call.write();
       best = Math.min(best, THREADS.getCurrentThreadAllocatedBytes() - before);
+      call.releaseUnsent();
     }
     return best / records;
   }
@@ -41,7 +44,13 @@ class SendBudgetTest {
   @ParameterizedTest
   @CsvSource({"NONE, 100, 440", "NONE, 1024, 2500", "LZ4, 100, 560", "LZ4, 1024, 3600"})
   void recordCostsItsCopiesAndLittleMore(Codec codec, int valueBytes, int budget) {
-    long bytes = bytesPerRecord(codec, valueBytes);
+    long bytes = bytesPerRecord(codec, valueBytes, BATCH_BYTES);
     assertTrue(bytes <= budget, bytes + " bytes for each record");
+  }
+
+  @Test
+  void largeBatchIsNotWrittenToTheHeap() {
+    long overhead = bytesPerRecord(Codec.NONE, 1024, MergeLimit.MAX_BYTES) - 1024;
+    assertTrue(overhead <= 250, overhead + " bytes for each record besides its value");
   }
 }

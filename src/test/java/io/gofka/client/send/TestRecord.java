@@ -13,14 +13,19 @@ final class TestRecord extends QueuedRecord {
   final int id;
 
   TestRecord(int id, String topic, int partition, int bytes) {
-    super(
+    this(
+        id,
         new EncodedRecord(topic, null, new byte[bytes], List.of(), partition, Optional.empty(), 0));
+  }
+
+  TestRecord(int id, EncodedRecord content) {
+    super(content);
     this.id = id;
   }
 
   @Override
   UserContext context() {
-    throw new UnsupportedOperationException();
+    return null;
   }
 
   @Override

@@ -29,7 +29,9 @@ import java.util.stream.Collectors;
  *
  * <p>A node waits for new records before it answers. Partitions that get room meanwhile would have
  * to wait, too, though their records are there; so a node can have a second request, on another
- * connection, that waits only shortly. Each partition is in one request at most.
+ * connection, that waits only shortly. Each partition is in one request at most. Partitions that
+ * are behind share both requests, so that the node prepares an answer while the client reads the
+ * other answer.
  *
  * <p>A node fills its answer in the order of the request, and only the first partition with records
  * gets a batch that is larger than what was asked for (KIP-74). So the partitions that have had
@@ -210,6 +212,11 @@ final class FetchPlan {
     return (hasRoom() && !wanted.isEmpty()) || !late.isEmpty();
   }
 
+  /** Whether a partition that is behind has room for more. */
+  boolean wantsBacklog() {
+    return wanted.stream().anyMatch(PartitionFetch::isBehind);
+  }
+
   private boolean hasRoom() {
     return bufferedBytes < settings.maxBytes();
   }
@@ -242,8 +249,27 @@ final class FetchPlan {
     }
     wanted.removeIf(fetch -> !fetch.isWanted());
     List<Ask> asks = new ArrayList<>();
-    byNode.forEach((node, parts) -> ask(node, parts, nowMs).ifPresent(asks::add));
+    byNode.forEach(
+        (node, parts) -> {
+          boolean areBothFree = !first.containsKey(node) && !second.containsKey(node);
+          Map<TopicPartition, Part> half = areBothFree ? removeHalfOfBehind(parts) : Map.of();
+          ask(node, parts, nowMs).ifPresent(asks::add);
+          if (!half.isEmpty()) {
+            ask(node, half, nowMs).ifPresent(asks::add);
+          }
+        });
     return asks;
+  }
+
+  /** Removes and returns every second partition that is behind. */
+  private static Map<TopicPartition, Part> removeHalfOfBehind(Map<TopicPartition, Part> parts) {
+    List<Part> behind = parts.values().stream().filter(part -> part.fetch().isBehind()).toList();
+    Map<TopicPartition, Part> half = new LinkedHashMap<>();
+    for (int i = 1; i < behind.size(); i += 2) {
+      TopicPartition partition = behind.get(i).fetch().partition();
+      half.put(partition, parts.remove(partition));
+    }
+    return half;
   }
 
   /** Without room, only a little is asked for. */

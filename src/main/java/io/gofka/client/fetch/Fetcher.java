@@ -148,6 +148,16 @@ public final class Fetcher {
     plan.retryAtMs(nowMs).ifPresent(retryMs -> wakeUpAfter(retryMs - nowMs));
   }
 
+  /**
+   * Sends before the listener takes the last answer, so that the node works meanwhile. Partitions
+   * without a known leader are left to {@link #sendNext}.
+   */
+  private void sendAhead(long nowMs) {
+    Map<String, Future<TopicLayout>> unknown = new HashMap<>();
+    Set<TopicPartition> leaderless = new HashSet<>();
+    plan.next(nowMs, partition -> leader(partition, unknown, leaderless)).forEach(this::check);
+  }
+
   private void wakeUpAfter(long ms) {
     cluster.loop().vertx().cancelTimer(timer);
     timer = cluster.loop().vertx().setTimer(Math.max(1, ms), id -> schedule());
@@ -264,7 +274,11 @@ public final class Fetcher {
     long nowMs = Clock.SYSTEM.nowMs();
     if (error == ErrorCode.NONE) {
       FetchMessages.nodes(response).forEach(cluster::onNode);
-      handle(plan.onAnswer(ask, FetchMessages.answers(ask.wanted(), response), nowMs));
+      var outcomes = plan.onAnswer(ask, FetchMessages.answers(ask.wanted(), response), nowMs);
+      if (plan.wantsBacklog()) {
+        sendAhead(nowMs);
+      }
+      handle(outcomes);
       tellEnds(ask);
     } else if (FetchSession.isLost(error)) {
       plan.onAnswer(ask, Map.of(), nowMs); // The next request begins a new session at once.

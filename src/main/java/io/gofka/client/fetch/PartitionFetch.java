@@ -128,6 +128,11 @@ final class PartitionFetch {
     return offset >= endOffset;
   }
 
+  /** Whether the last answer said that more is there: the next fetch will not wait. */
+  boolean isBehind() {
+    return knowsEnd() && !isAtEnd();
+  }
+
   /** Whether the last answer has told {@link #endOffset} and {@link #highWatermark}. */
   boolean knowsEnd() {
     return highWatermark != UNKNOWN && !isStopped;

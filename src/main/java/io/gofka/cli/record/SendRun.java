@@ -15,7 +15,10 @@ import java.util.function.BiConsumer;
  */
 final class SendRun {
   private static final int MAX_BYTES_UNDERWAY = 32 << 20;
-  private static final int RECORD_OVERHEAD_BYTES = 512;
+
+  /** Allows 8,192 small records at most. Each garbage collection copies all that are underway. */
+  private static final int RECORD_OVERHEAD_BYTES = 4_096;
+
   private static final String TIMESTAMP_REPLACED =
       "the broker has replaced the timestamp with its own time; to keep timestamps, set the"
           + " topic's message.timestamp.type to CreateTime";

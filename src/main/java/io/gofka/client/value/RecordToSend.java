@@ -66,6 +66,9 @@ public final class RecordToSend<K, V> implements NewRecord {
 
   @Override
   public NewRecord headers(List<Header> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
     List<Header> all = new ArrayList<>(headers.size() + more.size());
     all.addAll(headers);
     all.addAll(more);

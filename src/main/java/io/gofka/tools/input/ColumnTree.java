@@ -15,6 +15,9 @@ import java.util.function.Function;
 final class ColumnTree {
   private static final int NO_COLUMN = -1;
 
+  /** Enough for most rows, so that their JSON isn't copied while it grows. */
+  private static final int FIRST_CHARS = 256;
+
   private final Set<JsonKind> kinds;
   private final String columnName;
 
@@ -86,7 +89,7 @@ final class ColumnTree {
     if (kinds.contains(JsonKind.NULL) && isEmptyIn(cells)) {
       return Optional.of("null");
     }
-    var object = new StringBuilder("{");
+    var object = new StringBuilder(FIRST_CHARS).append('{');
     for (Map.Entry<String, ColumnTree> field : fields.entrySet()) {
       Optional<String> json = field.getValue().content(cells, converter);
       if (json.isPresent() && !(json.get().equals("{}") && field.getValue().isEmptyIn(cells))) {

@@ -54,7 +54,10 @@ public interface RecordInput {
 
   /** The size of key, value and headers. */
   static int bytes(NewRecord record) throws BadLineException {
-    EncodedRecord encoded = encoded(record, 0);
+    return bytes(encoded(record, 0));
+  }
+
+  static int bytes(EncodedRecord encoded) {
     int bytes = length(encoded.key()) + length(encoded.value());
     for (Header header : encoded.headers()) {
       bytes += header.name().length() + length(header.value());

@@ -108,7 +108,7 @@ public final class TopicRules {
       throws BadLineException {
 
     EncodedRecord encoded = RecordInput.encoded(record, timestampMs);
-    long bytes = (long) RecordInput.bytes(record) + BATCH_OVERHEAD_BYTES;
+    long bytes = (long) RecordInput.bytes(encoded) + BATCH_OVERHEAD_BYTES;
     if (bytes > maxBytes) {
       throw new BadLineException(
           "the record takes %s bytes, but %s is %s"

@@ -50,7 +50,21 @@ final class JsonText {
     return json;
   }
 
+  /** Whether JSON has the text between quotes as it is. */
+  private static boolean needsNoEscape(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
+      if (each < ' ' || each == '"' || each == '\\' || Character.isSurrogate(each)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   static String quoted(String text) {
+    if (needsNoEscape(text)) {
+      return '"' + text + '"';
+    }
     return '"'
         + withEscapedHalves(new String(JsonStringEncoder.getInstance().quoteAsString(text)))
         + '"';

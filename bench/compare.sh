@@ -3,7 +3,7 @@
 # Both have the same JDK, -Xms1g -Xmx1g and G1, and each has the JVM options of its own start script.
 # Without arguments this script names the benchmarks there are.
 #
-#   bench/compare.sh all > page.md        the tables of docs/performance.md, the main rows from three rounds; about 90 minutes on two cores
+#   bench/compare.sh all 2 > page.md      the tables of docs/performance.md, the main rows from two rounds; about an hour on two cores
 #   bench/compare.sh table                the basic benchmarks once; about a quarter of an hour
 #   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes one to five minutes, of others up to ten
 #   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does

@@ -51,6 +51,7 @@ public final class Benchmark {
     all.put("start", inTurn(Launch.JAR, new StartRound(Launch.JAR)));
     all.put("start-script", inTurn(Launch.SCRIPT, new StartRound(Launch.SCRIPT)));
     all.put("command", CommandRound::runAll);
+    all.put("csv", CsvRound::runAll);
     all.put("test-clusters", TestClusters::runAll);
     all.put("requests-1mb", inTurn(new RequestsRound("1 MB", 1_000, 0.5)));
     all.put("requests-16kb", inTurn(new RequestsRound("16 KB", 16, 0.3)));
@@ -58,6 +59,8 @@ public final class Benchmark {
     all.put("first-records", withFiles(Round.of(ScaleRound::runWithoutRestarts)));
     all.put("deletion", withFiles(ScaleRound::runWithDeletion));
     all.put("latency", inTurn(Round.of(ClientsRound::runLatency)));
+    all.put("fan-out", inTurn(Round.of(FanOutRound::run)));
+    all.put("transactions-short", inTurn(TransactionsRound::runRates));
     all.put("many-groups", inTurn(Round.of(GroupsRound::runMany)));
     all.put("tls-short", withCipher(TlsRound::runShort));
     all.put("tls-records", withCipher(TlsRound::runRecords));
@@ -76,7 +79,8 @@ public final class Benchmark {
     all.put("killed-leader", inTurn(FailoverRound::runShort));
     all.put("restart", inTurn(restartWith(5_000)));
     all.put("library-short", LibraryRound::runShort);
-    all.put("streams-short", streams("TUMBLING-rocksdb|LATENCY-KEY_BY", 50));
+    all.put(
+        "streams-short", streams("TUMBLING-rocksdb|LATENCY-KEY_BY|LATENCY-EQUAL_INTERVALS", 50));
     all.put("mirror-short", inTurn(new MirrorRound(Comparison.gigabytes(1), Scale.of(10))));
     var small = new TieredRound.Size(Comparison.gigabytes(1), 0.4 * Comparison.gigabytes(1), 4);
     all.put("tiered-short", rounds -> TieredRound.runAll(small, rounds));
@@ -142,25 +146,24 @@ public final class Benchmark {
     return List.of(
         new Section(
             "Three nodes", rounds, "replication-256kb", "replication-tls", "replication-fsync"),
+        new Section("Three nodes", 1, "fresh", "round-trip-70ms", "killed-leader"),
+        new Section("One node", rounds, "latency", "fan-out", "first-records"),
         new Section(
-            "Three nodes",
+            "One node",
             1,
-            "replication-warm",
-            "fresh",
-            "round-trip-2ms",
-            "round-trip-70ms",
-            "killed-leader"),
-        new Section("One node", rounds, "tls-records", "first-records"),
-        new Section("One node", 1, "start-script", "requests-16kb", "cold-fetch"),
+            "start-script",
+            "requests-16kb",
+            "cold-fetch",
+            "transactions-short",
+            "many-groups"),
         new Section("Client", rounds, "library-short"),
         new Section("Streams", rounds, "streams-short"),
         new Section("Mirror", 1, "mirror-short"),
         new Section("Tiered storage", 1, "tiered-short"),
         new Section("Ten times the usual", 1, "restart-50000"),
         new Section("The command", 1, "command"),
-        new Section("Clusters inside a test", 1, "test-clusters"),
-        new Section("Cost of schema validation", 1, "validation"),
-        new Section("Cost of a scrape", 1, "scrape-alone"));
+        new Section("The command", 1, "csv"),
+        new Section("Clusters inside a test", 1, "test-clusters"));
   }
 
   private static List<Section> table(int rounds) {

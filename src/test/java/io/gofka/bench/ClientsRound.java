@@ -2,6 +2,7 @@ package io.gofka.bench;
 
 import io.gofka.system.process.Broker;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -83,7 +84,13 @@ final class ClientsRound {
       StartRound.launchMs(List.of(broker));
       var load = new Load(broker.bootstrap());
       load.createTopic("latency");
-      return Map.of(LATENCY_ACKS_ALL, p99(load, "all"));
+      long[] took = load.latencies("latency", "all", LATENCY_WARM_UP_SECONDS, LATENCY_SECONDS);
+      String title = "From producer to consumer at 1,000 records/s, acks=all: ";
+      var results = new LinkedHashMap<Measure, Double>();
+      results.put(Measure.forInformation(title + "median", "ms"), Load.quantileMs(took, 0.5));
+      results.put(Measure.atMost(title + "p99", "ms", 0.4), Load.p99Ms(took));
+      results.put(Measure.forInformation(title + "p99.9", "ms"), Load.quantileMs(took, 0.999));
+      return results;
     }
   }
 

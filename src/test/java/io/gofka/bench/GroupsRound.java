@@ -110,8 +110,10 @@ final class GroupsRound {
     long afterBytes = ProcessStats.residentBytes(broker.pid());
     results.put(Measure.atMost("Resident memory with " + groups, "MB", 0.5), afterBytes / MIB);
     results.put(
-        Measure.forInformation("… more than before", "MB"), (afterBytes - beforeBytes) / MIB);
-    results.put(Measure.forInformation("… live heap", "MB"), Footprint.of(broker).heapMb());
+        Measure.forInformation("… more than before", "MB").asDetail(),
+        (afterBytes - beforeBytes) / MIB);
+    results.put(
+        Measure.forInformation("… live heap", "MB").asDetail(), Footprint.of(broker).heapMb());
     long listed = countMany(broker);
     if (listed != MANY_GROUPS) {
       throw new AssertionError("the broker lists " + listed + " of " + groups);

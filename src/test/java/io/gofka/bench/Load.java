@@ -145,6 +145,25 @@ final class Load {
     return records;
   }
 
+  /** At a fixed rate, with the producer's default settings. */
+  void produceSteadily(String topic, int records, int perSecond) {
+    var failure = new AtomicReference<Exception>();
+    try (var producer = producer(Map.of())) {
+      long start = System.nanoTime();
+      for (int i = 0; i < records; i++) {
+        waitUntil(start + i * (1_000_000_000L / perSecond));
+        send(producer, new ProducerRecord<>(topic, payloads[i % payloads.length]), failure);
+      }
+    }
+    check(failure);
+  }
+
+  private static void waitUntil(long dueNanos) {
+    for (long left = dueNanos - System.nanoTime(); left > 0; left = dueNanos - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
+  }
+
   /** How many records {@link #produce} sends for so many bytes. */
   static long recordsOf(long bytes) {
     return (bytes + RECORD_BYTES - 1) / RECORD_BYTES;
@@ -236,10 +255,7 @@ final class Load {
                 0))) {
       long start = System.nanoTime();
       for (int i = 0; i < count; i++) {
-        long due = start + i * (1_000_000_000L / RATE_PER_SECOND);
-        for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-          LockSupport.parkNanos(left);
-        }
+        waitUntil(start + i * (1_000_000_000L / RATE_PER_SECOND));
         byte[] value = payloads[i % payloads.length].clone();
         ByteBuffer.wrap(value).putInt(i).putLong(System.nanoTime());
         send(producer, new ProducerRecord<>(topic, value), failure);
@@ -253,7 +269,11 @@ final class Load {
   }
 
   static double p99Ms(long[] sortedNanos) {
-    return sortedNanos[(int) (sortedNanos.length * 0.99)] / 1e6;
+    return quantileMs(sortedNanos, 0.99);
+  }
+
+  static double quantileMs(long[] sortedNanos, double share) {
+    return sortedNanos[(int) (sortedNanos.length * share)] / 1e6;
   }
 
   private void readLatencies(String topic, long[] taken, CountDownLatch ready) {

@@ -2,6 +2,7 @@ package io.gofka.bench;
 
 import static io.gofka.support.Hang.LIMIT;
 
+import io.gofka.bench.streams.Application;
 import io.gofka.bench.streams.Auctions;
 import io.gofka.bench.streams.Event;
 import io.gofka.bench.streams.Results;
@@ -115,6 +116,7 @@ final class StreamsRound {
           Map.entry(
               "LATENCY-" + way.getKey(), round -> round.latency(way.getKey(), way.getValue())));
     }
+    parts.add(Map.entry("LATENCY-EQUAL_INTERVALS", StreamsRound::latencyAtEqualIntervals));
     parts.removeIf(part -> !part.getKey().matches(choice.parts()));
     if (parts.isEmpty()) {
       throw new IllegalArgumentException("no part of the benchmark matches " + choice.parts());
@@ -146,7 +148,9 @@ final class StreamsRound {
 
   private void add(Measure measure, double value) {
     contender.add(measure, value);
-    System.err.println(library + ": " + measure.title() + " " + Comparison.value(measure, value));
+    if (measure.hasRow()) {
+      System.err.println(library + ": " + measure.title() + " " + Comparison.value(measure, value));
+    }
   }
 
   /**
@@ -237,6 +241,11 @@ final class StreamsRound {
     return seconds;
   }
 
+  private void latencyAtEqualIntervals() throws Exception {
+    testbed.setVariable(Application.FIXED_INTERVAL, "true");
+    latency(Workload.KEY_BY, "one keyBy, both commit every 100 ms");
+  }
+
   /** A bid's price is the time at which it was due. The first half warms the process up. */
   private void latency(Workload workload, String way) throws Exception {
     // With fewer records, the first half would end before the application has started.
@@ -244,7 +253,7 @@ final class StreamsRound {
     String input = name + "-in";
     testbed.createTopics(input, Auctions.persons(input), name);
     List<Long> tookNanos = new ArrayList<>();
-    List<Double> brokerMs = new ArrayList<>();
+    List<CpuTime> brokerCpu = new ArrayList<>();
     var isOver = new AtomicBoolean();
     var sender =
         new Thread(
@@ -269,7 +278,7 @@ final class StreamsRound {
             if (bid.auction() >= records / 2 && bid.auction() < records) {
               tookNanos.add(System.nanoTime() - bid.price());
               if (tookNanos.size() == 1 || tookNanos.size() == records / 2) {
-                brokerMs.add(testbed.brokerCpuMs());
+                brokerCpu.add(CpuTime.of(testbed.brokerPid()));
               }
             }
           });
@@ -285,8 +294,9 @@ final class StreamsRound {
     add(
         Measure.atMost(title + ": input to committed output, p99", "ms", 1),
         tookNanos.get((int) (tookNanos.size() * 0.99)) / 1e6);
-    add(
-        Measure.forInformation(title + ": the broker's CPU per record", "ms"),
-        (brokerMs.get(1) - brokerMs.get(0)) / tookNanos.size());
+    CpuTime perRecordMs = brokerCpu.get(1).minus(brokerCpu.get(0)).per(tookNanos.size() / 1e3);
+    perRecordMs
+        .as(Measure.forInformation(title + ": the broker's CPU per record", "ms"))
+        .forEach(this::add);
   }
 }

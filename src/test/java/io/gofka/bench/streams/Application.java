@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * name, the wall clock in ms, and the processor time of the process in ms.
  */
 public final class Application {
+  /** With this environment variable, Gofka Streams commits at the interval of Kafka Streams. */
+  public static final String FIXED_INTERVAL = "BENCH_FIXED_INTERVAL";
+
   static final int THREADS = 2;
   static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
 

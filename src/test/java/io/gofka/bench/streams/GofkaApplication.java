@@ -49,6 +49,9 @@ final class GofkaApplication {
             .on(kafka)
             .instanceId("only")
             .parallelism(Application.THREADS);
+    if (System.getenv(Application.FIXED_INTERVAL) != null) {
+      instance = instance.commitEvery(Application.COMMIT_INTERVAL);
+    }
     (run.isOnHeap ? instance : instance.stateIn(run.stateFolder))
         .start()
         .closed()

@@ -62,6 +62,10 @@ public final class Testbed implements AutoCloseable {
     environment.put(name, value);
   }
 
+  public long brokerPid() {
+    return brokerPid;
+  }
+
   public double brokerCpuMs() {
     return ProcessStats.cpuSeconds(brokerPid) * 1e3;
   }

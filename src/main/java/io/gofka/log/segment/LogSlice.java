@@ -67,11 +67,6 @@ public record LogSlice(Optional<Segment> segment, int position, int length, End 
     return new LogSlice(segment, position + skipped, length - skipped, end);
   }
 
-  /** Uses up the verification of the bytes. */
-  public void onServed() {
-    segment.orElseThrow().onServed(position, position + length);
-  }
-
   /** The bytes in the form that a socket sends most efficiently; the caller owns them. */
   public Payload sendable() throws IOException {
     if (length <= MAX_COPIED_BYTES) {

@@ -543,9 +543,30 @@ public final class Segment {
 
   // ---- verification
 
-  /** A worker has just loaded and verified these bytes. */
-  public void verified(int from, int to, long nowMs) {
-    verified.add(from, to, nowMs);
+  /** A worker is going to load and verify these bytes. */
+  public void beginVerification(int from, int to, long nowMs) {
+    verified.begin(from, to, nowMs);
+  }
+
+  /** Whether a worker has yet to verify some of these bytes. */
+  public boolean isBeingVerified(int from, int to, long nowMs) {
+    return verified.isRunning(from, to, nowMs);
+  }
+
+  /**
+   * A worker has just loaded and checked these bytes.
+   *
+   * @param spans what it has found
+   */
+  public void endVerification(int from, int to, List<Span> spans, long nowMs) {
+    verified.end(from, to);
+    for (Span span : spans) {
+      if (span.isIntact()) {
+        verified.add(span.from(), span.to(), nowMs);
+      } else {
+        verified.remove(span.from(), span.to());
+      }
+    }
   }
 
   /** Whether the bytes were just written, or just verified. */
@@ -553,26 +574,28 @@ public final class Segment {
     return verified.cover(position, Math.min(position + length, recent.from(nowMs)), nowMs);
   }
 
-  /** Whether the range is verified and in memory. */
-  public boolean isServable(int position, int length, long nowMs) throws IOException {
-    return recent.covers(position, nowMs)
-        || (isVerified(position, length, nowMs) && file().isResident(position, length));
-  }
-
   /**
-   * A reader has got these bytes, so another reader needs another verification. The reader's next
-   * search begins at the index entry before their end.
+   * Whether the range is verified and in memory. If verified bytes have left the page cache, all
+   * verifications end: the kernel's read-ahead is about to read their neighbours from the disk too.
    */
-  void onServed(int from, int to) {
-    if (!verified.isEmpty()) {
-      verified.remove(from, to == sizeBytes() ? to : index().batchStartAtOrBefore(to));
+  public boolean isServable(int position, int length, long nowMs) throws IOException {
+    if (recent.covers(position, nowMs)) {
+      return true;
     }
+    if (!isVerified(position, length, nowMs)) {
+      return false;
+    }
+    boolean isResident = file().isResident(position, length);
+    if (!isResident) {
+      verified.clear();
+    }
+    return isResident;
   }
 
   /** Some batch is damaged, so everything that is written has to be verified before a read. */
   public void distrust() {
     recent.forget();
-    verified.remove(0, Integer.MAX_VALUE);
+    verified.clear();
   }
 
   // ---- closing
@@ -593,6 +616,7 @@ public final class Segment {
       return;
     }
     close();
+    verified.clear();
     if (!active) {
       if (indexer != null) {
         summary = indexer.summary();

@@ -15,7 +15,8 @@ public record SegmentRange(Segment segment, int from, int to) {
     return to - from;
   }
 
-  public boolean overlaps(SegmentRange other) {
-    return segment == other.segment && from < other.to && other.from < to;
+  /** Whether a worker has yet to verify some of the bytes. */
+  public boolean isBeingVerified(long nowMs) {
+    return segment.isBeingVerified(from, to, nowMs);
   }
 }

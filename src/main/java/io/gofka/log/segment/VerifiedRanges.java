@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parts of a segment that a worker has just verified, and that wait for their reader. The page
- * cache doesn't tell whether it has dropped a page and read it again since. So a verification
- * counts for one read, and only for a moment.
+ * Parts of a segment that a worker is verifying, or has just verified. A verification counts for
+ * all readers, but only for a moment: the page cache doesn't tell whether it has dropped a page and
+ * read it again since.
  */
 final class VerifiedRanges {
   /** Beyond this number, the oldest range is dropped, and verified again when needed. */
@@ -14,20 +14,74 @@ final class VerifiedRanges {
 
   static final long VALID_MS = 5_000;
 
-  private record Range(int from, int to, long verifiedAtMs) {}
+  /**
+   * Adjacent ranges that were verified within this time become one range, with the earlier time.
+   */
+  static final long JOINED_MS = 250;
 
-  // Oldest first.
-  private final List<Range> ranges = new ArrayList<>(0);
+  private record Range(int from, int to, long atMs) {
+    boolean overlaps(int otherFrom, int otherTo) {
+      return from < otherTo && otherFrom < to;
+    }
+
+    boolean isValid(long nowMs) {
+      return nowMs - atMs < VALID_MS;
+    }
+  }
+
+  // Both have the oldest first.
+  private final ArrayList<Range> ranges = new ArrayList<>(0);
+  private final ArrayList<Range> running = new ArrayList<>(0);
+
+  /**
+   * A worker is going to verify these bytes. It may load other bytes from the disk than an earlier
+   * verification has seen, so that verification ends.
+   *
+   * @param nowMs monotonic
+   */
+  void begin(int from, int to, long nowMs) {
+    remove(from, to);
+    append(running, new Range(from, to, nowMs));
+  }
+
+  /** The worker has ended. A verification that fails without this call expires. */
+  void end(int from, int to) {
+    running.removeIf(range -> range.from == from && range.to == to);
+  }
+
+  boolean isRunning(int from, int to, long nowMs) {
+    for (Range range : running) {
+      if (range.overlaps(from, to) && range.isValid(nowMs)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /**
    * @param nowMs monotonic
    */
   void add(int from, int to, long nowMs) {
-    ranges.removeIf(range -> !isValid(range, nowMs));
-    if (ranges.size() == MAX_RANGES) {
-      ranges.remove(0);
+    for (int i = ranges.size() - 1; i >= 0 && nowMs - ranges.get(i).atMs < JOINED_MS; i--) {
+      Range range = ranges.get(i);
+      if (range.from <= to && from <= range.to) {
+        ranges.set(i, new Range(Math.min(from, range.from), Math.max(to, range.to), range.atMs));
+        return;
+      }
     }
-    ranges.add(new Range(from, to, nowMs));
+    append(ranges, new Range(from, to, nowMs));
+  }
+
+  private static void append(List<Range> list, Range newest) {
+    list.removeIf(range -> !range.isValid(newest.atMs));
+    list.add(newest);
+    limit(list);
+  }
+
+  private static void limit(List<Range> list) {
+    while (list.size() > MAX_RANGES) {
+      list.remove(0);
+    }
   }
 
   boolean cover(int from, int to, long nowMs) {
@@ -35,7 +89,7 @@ final class VerifiedRanges {
     while (position < to) {
       int reached = position;
       for (Range range : ranges) {
-        if (range.from <= reached && isValid(range, nowMs)) {
+        if (range.from <= reached && range.isValid(nowMs)) {
           reached = Math.max(reached, range.to);
         }
       }
@@ -47,26 +101,27 @@ final class VerifiedRanges {
     return true;
   }
 
-  boolean isEmpty() {
-    return ranges.isEmpty();
-  }
-
-  /** Removes these bytes. Of a range that reaches beyond them, the rest behind them stays. */
+  /** Removes these bytes. Of a range that reaches beyond them, the rest stays. */
   void remove(int from, int to) {
     for (int i = ranges.size() - 1; i >= 0; i--) {
       Range range = ranges.get(i);
-      if (range.from >= to || range.to <= from) {
-        continue;
-      }
-      if (range.to <= to) {
+      if (range.overlaps(from, to)) {
         ranges.remove(i);
-      } else {
-        ranges.set(i, new Range(to, range.to, range.verifiedAtMs));
+        if (to < range.to) {
+          ranges.add(i, new Range(to, range.to, range.atMs));
+        }
+        if (range.from < from) {
+          ranges.add(i, new Range(range.from, from, range.atMs));
+        }
       }
     }
+    limit(ranges);
   }
 
-  private static boolean isValid(Range range, long nowMs) {
-    return nowMs - range.verifiedAtMs < VALID_MS;
+  /** Ends all verifications that are complete, and frees their memory. */
+  void clear() {
+    ranges.clear();
+    ranges.trimToSize();
+    running.trimToSize();
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
@@ -12,6 +13,7 @@ import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
+import io.gofka.log.segment.Span;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
@@ -267,7 +269,8 @@ final class DamagedLog {
       Indexed known = segment.indexed();
       Part part = SegmentScan.around(known, start, start + length);
       SegmentScan.verify(segment.file(), partition, segment.baseOffset(), known, part);
-      segment.verified(part.from(), part.to(), 0);
+      var intact = new Span(part.from(), part.to(), new OffsetRange(offset, end), 0, 0, true);
+      segment.endVerification(part.from(), part.to(), List.of(intact), 0);
     }
     return opened.reader().find(offset, 3_000, true, end, 0);
   }

@@ -26,11 +26,39 @@ class VerifiedRangesTest {
   }
 
   @Test
-  void removalLeavesWhatTheReaderNeedsNext() {
+  void joinedRangeExpiresWithItsOlderPart() {
     verified.add(0, 100, 0);
-    verified.remove(0, 40);
-    assertFalse(verified.cover(39, 41, 0));
-    assertTrue(verified.cover(40, 100, 0));
+    verified.add(100, 200, VerifiedRanges.JOINED_MS - 1);
+    assertFalse(verified.cover(0, 1, VerifiedRanges.VALID_MS));
+  }
+
+  @Test
+  void rangesOfAFastReaderAllCountUntilTheyExpire() {
+    int ranges = (int) VerifiedRanges.VALID_MS;
+    for (int i = 0; i < ranges; i++) {
+      verified.add(i * 100, (i + 1) * 100, i);
+    }
+    assertTrue(verified.cover(0, ranges * 100, ranges - 1));
+  }
+
+  @Test
+  void newVerificationEndsTheEarlierVerificationOfItsBytesOnly() {
+    verified.add(0, 100, 0);
+    verified.begin(40, 60, 0);
+    assertTrue(verified.cover(0, 40, 0));
+    assertFalse(verified.cover(40, 41, 0));
+    assertFalse(verified.cover(59, 60, 0));
+    assertTrue(verified.cover(60, 100, 0));
+  }
+
+  @Test
+  void verificationRunsUntilItEndsOrExpires() {
+    verified.begin(40, 60, 0);
+    assertTrue(verified.isRunning(59, 100, 0));
+    assertFalse(verified.isRunning(60, 100, 0));
+    assertFalse(verified.isRunning(40, 60, VerifiedRanges.VALID_MS));
+    verified.end(40, 60);
+    assertFalse(verified.isRunning(40, 60, 0));
   }
 
   @Test

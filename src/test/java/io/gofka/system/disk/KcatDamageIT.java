@@ -63,6 +63,9 @@ class KcatDamageIT {
       int repairs = 0;
       for (int fetchBytes : List.of(SMALL_FETCH_BYTES, LARGE_FETCH_BYTES)) {
         for (boolean isReadByAnotherProgram : List.of(false, true)) {
+          if (isReadByAnotherProgram) {
+            restart(cluster, ALL_NODES); // The last consumer's verification would still count.
+          }
           Place place = damage(leader, 500 + 1_000 * repairs);
           if (isReadByAnotherProgram) {
             Files.readAllBytes(place.segment());

@@ -393,7 +393,6 @@ public final class ShardPush {
       return;
     }
     ByteBuf records = slice.buffer();
-    slice.onServed();
     push(channel, feed, records, PushedParts.endOffset(records), true);
     channel.enqueue(feed);
   }

@@ -87,12 +87,14 @@ public final class ReadPreparation {
     }
     Part part = SegmentScan.around(segment.indexed(), range.from(), range.to());
     SegmentCheck check = partition.log().reader().check(segment);
-    return Optional.of(
+    var load =
         new ReadPreparation(
             partition,
             segment,
             Optional.of(new SegmentRange(segment, part.from(), part.to())),
-            file -> new Result(Optional.empty(), check.run(file, part))));
+            file -> new Result(Optional.empty(), check.run(file, part)));
+    segment.beginVerification(part.from(), part.to(), nowMs);
+    return Optional.of(load);
   }
 
   /** Does nothing, but ends after the work that the worker has already. */
@@ -144,10 +146,7 @@ public final class ReadPreparation {
   public void apply(Result result, ShardFailures failures, long nowMs) {
     result.index().ifPresent(indexed -> partition.log().reader().install(segment, indexed));
     failures.onDamage(partition, segment, Span.damageOf(result.spans()));
-    for (Span span : result.spans()) {
-      if (span.isIntact()) {
-        segment.verified(span.from(), span.to(), nowMs);
-      }
-    }
+    loads.ifPresent(
+        range -> segment.endVerification(range.from(), range.to(), result.spans(), nowMs));
   }
 }

@@ -85,18 +85,13 @@ final class ShardReadAhead {
   private final Set<Sequence> byLatestRead = new LinkedHashSet<>();
   private final Set<Sequence> due = new LinkedHashSet<>();
   private long unreadBytes;
-  private Optional<SegmentRange> loading = Optional.empty();
+  private boolean isLoading;
 
   ShardReadAhead(PartitionTable table, Loop loop, ShardWork work, ShardFailures failures) {
     this.table = table;
     this.loop = loop;
     this.work = work;
     this.failures = failures;
-  }
-
-  /** Such a range may be in the page cache before it is verified, so its read has to wait. */
-  boolean isLoading(SegmentRange range) {
-    return loading.isPresent() && loading.get().overlaps(range);
   }
 
   /**
@@ -175,7 +170,7 @@ final class ShardReadAhead {
 
   /** Starts the next load unless one is running. Called after a read has its answer. */
   void maybeLoad() {
-    while (loading.isEmpty() && !due.isEmpty()) {
+    while (!isLoading && !due.isEmpty()) {
       Sequence sequence = due.iterator().next();
       due.remove(sequence);
       table
@@ -216,8 +211,8 @@ final class ShardReadAhead {
   }
 
   private void load(ShardPartition partition, Sequence sequence, ReadPreparation load) {
-    loading = load.loads();
-    int to = loading.orElseThrow().to();
+    isLoading = true;
+    int to = load.loads().orElseThrow().to();
     unreadBytes += to - sequence.loadedTo;
     sequence.loadedTo = to;
     work.unordered(
@@ -234,7 +229,7 @@ final class ShardReadAhead {
   }
 
   private void onLoadEnded() {
-    loading = Optional.empty();
+    isLoading = false;
     maybeLoad();
   }
 

@@ -199,7 +199,7 @@ public final class ShardReads {
         aborts.load(missing, () -> attempt(read, preparations + 1));
         return;
       }
-      List<Preparation> needed = preparations(read, nowMs);
+      List<Preparation> needed = preparations(read, preparations < MAX_PREPARATIONS - 1, nowMs);
       if (!needed.isEmpty()) {
         prepare(read, needed, preparations);
         return;
@@ -458,7 +458,6 @@ public final class ShardReads {
             request.form() == Form.BUFFER
                 ? Payload.of(local.slice().buffer())
                 : local.slice().sendable();
-        local.slice().onServed();
       } else if (finding instanceof Finding.Remote remote && remote.length() > 0) {
         records = Payload.of(remote.found().records().retain());
       }
@@ -549,7 +548,11 @@ public final class ShardReads {
     done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range, readableEnd));
   }
 
-  private List<Preparation> preparations(ActiveRead active, long nowMs) {
+  /**
+   * @param mayWait whether the read waits for a running verification of its bytes, and doesn't
+   *     repeat it
+   */
+  private List<Preparation> preparations(ActiveRead active, boolean mayWait, long nowMs) {
     ReadRecords request = active.request();
     List<Preparation> needed = List.of();
     long room =
@@ -579,7 +582,7 @@ public final class ShardReads {
       room -= Math.max(0, Math.min(read.maxBytes(), estimatedBytes));
       try {
         Optional<ReadPreparation> preparation =
-            preparation(active, read, partition.get(), segment, nowMs);
+            preparation(active, read, partition.get(), segment, mayWait, nowMs);
         if (preparation.isPresent()) {
           needed = needed.isEmpty() ? new ArrayList<>() : needed;
           needed.add(new Preparation(partition.get(), read, preparation.get()));
@@ -594,7 +597,12 @@ public final class ShardReads {
   }
 
   private Optional<ReadPreparation> preparation(
-      ActiveRead active, PartitionRead read, ShardPartition partition, Segment segment, long nowMs)
+      ActiveRead active,
+      PartitionRead read,
+      ShardPartition partition,
+      Segment segment,
+      boolean mayWait,
+      long nowMs)
       throws IOException {
     if (!segment.isIndexed()) {
       return ReadPreparation.of(partition, read.fetchOffset(), read.maxBytes(), nowMs);
@@ -603,7 +611,7 @@ public final class ShardReads {
       return Optional.empty();
     }
     SegmentRange range = SegmentRange.ofRead(segment, read.fetchOffset(), read.maxBytes());
-    if (readAhead.isLoading(range)) {
+    if (mayWait && range.isBeingVerified(nowMs)) {
       return Optional.of(ReadPreparation.afterEarlierWork(partition, segment));
     }
     Optional<ReadPreparation> load = ReadPreparation.of(partition, range, nowMs);

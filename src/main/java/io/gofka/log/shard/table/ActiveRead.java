@@ -115,8 +115,8 @@ public final class ActiveRead {
   }
 
   /**
-   * Whether the slice may be served. What was loaded for this read counts even if another read has
-   * used up its verification.
+   * Whether the slice may be served. What was loaded for this read counts even if its verification
+   * has ended for other reads.
    *
    * @param slice ends before the {@link #readableEnd}
    */

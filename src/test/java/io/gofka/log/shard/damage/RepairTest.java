@@ -61,6 +61,7 @@ class RepairTest {
     start(3);
     for (int byteOfBatch = 0; byteOfBatch < shards.batchBytes(17); byteOfBatch++) {
       assertArrayEquals(written, shards.consume(0).array());
+      shards.cluster.advance(5_000); // The verification of that read expires.
       shards.flip(1, 17, byteOfBatch);
 
       Consumed consumed = shards.consume(0);

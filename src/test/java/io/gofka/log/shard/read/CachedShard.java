@@ -103,6 +103,13 @@ final class CachedShard {
     evictedPages.values().forEach(pages -> pages.set(0, 1 << 16));
   }
 
+  /** The kernel has read a file again, for another program or as its own read-ahead. */
+  void reload(TopicIdPartition partition, int fromPosition) {
+    evictedPages
+        .get(LogFiles.segment(partition.toString(), 0))
+        .clear(fromPosition / PAGE_BYTES, 1 << 16);
+  }
+
   void failReads(TopicIdPartition partition) {
     unreadableFiles.add(LogFiles.segment(partition.toString(), 0));
   }

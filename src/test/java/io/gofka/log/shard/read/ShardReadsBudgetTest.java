@@ -68,16 +68,44 @@ class ShardReadsBudgetTest {
   }
 
   @Test
-  void olderRecordsInThePageCacheAreVerifiedOnceForEachConsumer() {
+  void olderRecordsInThePageCacheAreVerifiedAgainAfterFiveSeconds() {
     TopicIdPartition partition = shard.fill("topic", BATCHES);
     shard.host.elapse(60_000);
     for (int consumer = 0; consumer < 2; consumer++) {
+      shard.host.elapse(5_000);
       shard.resetCounts();
       shard.consume(partition, 0, BATCHES);
       assertTrue(shard.counts.bytesReadByWorkers >= BYTES);
       assertAtMost(BYTES + BYTES / 100, shard.counts.bytesReadByWorkers, "bytes read");
       assertAtMost(2, shard.counts.fetchesThatWaited, "fetches have waited");
     }
+  }
+
+  @Test
+  void consumerThatFollowsAnotherNeedsNoWorker() {
+    TopicIdPartition partition = shard.fill("topic", BATCHES);
+    shard.evictLater();
+    shard.consume(partition, 0, BATCHES);
+    shard.host.elapse(4_999);
+    int tasksBefore = shard.host.workerTasks();
+    shard.consume(partition, 0, BATCHES);
+    assertEquals(tasksBefore, shard.host.workerTasks());
+  }
+
+  @Test
+  void eightConsumersThatFetchAtOnceShareEachVerification() {
+    TopicIdPartition partition = shard.fill("topic", BATCHES);
+    shard.evictLater();
+    for (long offset = 0; offset < BATCHES; offset += 10) {
+      List<List<ReadResult>> answers = new ArrayList<>();
+      for (int consumer = 0; consumer < 8; consumer++) {
+        answers.add(shard.beginFetch(List.of(CachedShard.read(partition, offset)), MIB));
+      }
+      shard.host.runAll();
+      answers.forEach(answer -> assertEquals(10L * BATCH_BYTES, answer.get(0).records().size()));
+    }
+    assertEquals(0, shard.counts.pagesAwaitedByLoop);
+    assertAtMost(BYTES + BYTES / 100, shard.counts.bytesReadByWorkers, "bytes read");
   }
 
   @Test

@@ -1,0 +1,86 @@
+package io.gofka.log.shard.read;
+
+import static io.gofka.log.shard.read.CachedShard.BATCH_BYTES;
+import static io.gofka.log.shard.read.CachedShard.MIB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.ReadResult;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A first consumer has read all records, and then the disk has damaged a batch. */
+class SharedVerificationTest {
+  private static final int BATCHES = 60;
+  private static final int DAMAGED = 40;
+
+  @TempDir Path directory;
+  private CachedShard shard;
+  private TopicIdPartition partition;
+
+  @BeforeEach
+  void readAndDamage() throws IOException {
+    shard = new CachedShard(directory);
+    partition = shard.fill("topic", BATCHES);
+    shard.evictLater();
+    shard.consume(partition, 0, BATCHES);
+    Path segment = directory.resolve(LogFiles.segment(partition.toString(), 0));
+    try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+      file.write(ByteBuffer.wrap(new byte[] {1}), (long) DAMAGED * BATCH_BYTES + BATCH_BYTES / 2);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    assertTrue(shard.fixture.stop());
+  }
+
+  private List<ReadResult> beginFetchOfDamage() {
+    return shard.beginFetch(List.of(CachedShard.read(partition, DAMAGED)), MIB);
+  }
+
+  private void assertRefused(List<ReadResult> answer) {
+    shard.host.runAll();
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, answer.get(0).error());
+  }
+
+  @Test
+  void verificationEndsAfterFiveSeconds() {
+    shard.host.elapse(5_000);
+    assertRefused(beginFetchOfDamage());
+  }
+
+  @Test
+  void recordsThatHaveLeftThePageCacheAreVerifiedAgain() {
+    shard.evict();
+    assertRefused(beginFetchOfDamage());
+  }
+
+  @Test
+  void recordsThatTheKernelLoadsAheadOfEvictedRecordsAreVerifiedAgain() {
+    shard.evict();
+    shard.fetch(partition, 0);
+    shard.reload(partition, 10 * BATCH_BYTES);
+    assertRefused(beginFetchOfDamage());
+  }
+
+  @Test
+  void recordsThatAWorkerHasLoadedAreNotServedBeforeItsResult() {
+    shard.evict();
+    List<ReadResult> first = beginFetchOfDamage();
+    shard.reload(partition, 0);
+    assertRefused(beginFetchOfDamage());
+    assertRefused(first);
+  }
+}

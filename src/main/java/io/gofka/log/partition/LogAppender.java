@@ -68,6 +68,37 @@ final class LogAppender {
         });
   }
 
+  /** See {@link PartitionLog#beginFolder}. */
+  DiskTask beginFolder() {
+    begun = true;
+    Segment first = segments.first();
+    return new DiskTask() {
+      private boolean hasLeftFolder;
+
+      @Override
+      public void run() throws IOException {
+        first.requireRoom();
+        try {
+          log.makeFolder();
+          first.create();
+        } catch (IOException | RuntimeException failure) {
+          hasLeftFolder = log.hasOwnFolder();
+          throw failure;
+        }
+      }
+
+      @Override
+      public void done() {
+        onDisk = true;
+      }
+
+      @Override
+      public void discard() {
+        begun = hasLeftFolder;
+      }
+    };
+  }
+
   void updateConfig(LogConfig changed) {
     rollRules = new RollRules(changed, jitter);
   }

@@ -433,6 +433,19 @@ public final class PartitionLog {
     PartitionMetadata.createFolderUnsynced(disk, folder, partition);
   }
 
+  /** For a worker. */
+  boolean hasOwnFolder() {
+    return ownsFolder && disk.isFolder(folder);
+  }
+
+  /**
+   * The task that creates the folder and the first segment of a log that is not {@linkplain
+   * #isOnDisk on disk}. No append may begin until the task is done or discarded.
+   */
+  public DiskTask beginFolder() {
+    return appender.beginFolder();
+  }
+
   // ---- deletion
 
   /**

@@ -111,6 +111,7 @@ public final class LogShard {
   private final ShardQueries queries;
   private final DirectoryAnnouncements announcements;
   private final ShardOpening opening;
+  private final ShardNewFolders newFolders;
   private final ShardClosing closing;
   private final ShardTidying tidying;
   private final ShardMemory memory;
@@ -282,6 +283,7 @@ public final class LogShard {
             replication,
             waiting,
             resources);
+    newFolders = new ShardNewFolders(table, work, appends, resources.manyLogs());
     closing = new ShardClosing(table, work, failures, directories, resources.manyLogs());
     tidying = new ShardTidying(table, loop, work, failures, tier, directories, expiry, replication);
     memory = new ShardMemory(table, loop, work, failures, limits);
@@ -424,6 +426,7 @@ public final class LogShard {
                 () -> {
                   announcements.announce();
                   expiry.start();
+                  newFolders.start();
                   started.run();
                 },
                 failure),
@@ -553,6 +556,7 @@ public final class LogShard {
         ShardPartition added = newPartition(id, current);
         table.add(added);
         opening.create(added);
+        newFolders.onAdded(added);
       }
     }
   }
@@ -598,6 +602,7 @@ public final class LogShard {
     boolean isSpare = setAside.isSpare(partition);
     setAside.forget(partition);
     damage.forget(partition);
+    newFolders.forget(partition);
     moves.cancel(partition);
     partition.leave();
     replication.resign(partition);

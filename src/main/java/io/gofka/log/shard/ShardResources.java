@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  *
  * @param heapBytes the maximum size of the node's heap
  * @param hasDisk whether writes may have to wait for a disk; false if all files are in memory
- * @param manyLogs see {@link ShardClosing#MANY_LOGS}
+ * @param manyLogs see {@link ShardClosing#MANY_LOGS}; also for {@link ShardNewFolders}
  * @param writeBack what the kernel has yet to write, for each log directory; only for workers
  * @param pauseMs blocks the calling thread; only for workers
  * @param throttles shared by all shards

@@ -21,7 +21,7 @@
  * </ul>
  *
  * <p>The classes here use these folders to look after whole logs. {@link ShardOpening} opens logs,
- * and {@link ShardClosing} closes them. {@link ShardTidying} and {@link ShardMemory} do the regular
+ * {@link ShardNewFolders} prepares many new logs, and {@link ShardClosing} closes them. {@link ShardTidying} and {@link ShardMemory} do the regular
  * maintenance. After a disk failure, {@link DirectoryAnnouncements} tells the node, and {@link
  * ShardRetries} brings the partitions back.
  *

@@ -119,6 +119,7 @@ class OpenFilesTest {
     fixture.start();
     TopicImage topic = ShardFixture.topic("topic", 400 * shards.count());
     fixture.change(topic, Map.of("gofka.durability", "fsync"));
+    fixture.host().runAll(); // Creates the folders.
     List<TopicIdPartition> own =
         IntStream.range(0, topic.partitions().size())
             .mapToObj(topic::partition)

@@ -77,6 +77,32 @@ class ManyLogsBudgetTest {
   }
 
   @Test
+  void firstRecordOfOneOfManyNewPartitionsCreatesNoFile() {
+    TopicImage added = ShardFixture.topic("added", PARTITIONS);
+    calls.clear();
+    int tasks = fixture.host().workerTasks();
+    fixture.change(added, Map.of());
+    fixture.host().runAll();
+    assertEach("createFolder=1, isFolder=1, open=1, write=2");
+    assertEquals(
+        tasks + PARTITIONS / ShardNewFolders.CREATED_AT_ONCE, fixture.host().workerTasks());
+
+    calls.clear();
+    for (int i = 0; i < PARTITIONS; i++) {
+      assertEquals(ErrorCode.NONE, fixture.errorOfAppend(added.partition(i), "value"));
+    }
+    assertEach("file.size=1, file.write=1, open=1");
+  }
+
+  @Test
+  void fewNewPartitionsCostNoCall() {
+    calls.clear();
+    fixture.change(ShardFixture.topic("added", PARTITIONS - 1), Map.of());
+    fixture.host().runAll();
+    assertEquals(Map.of(), calls);
+  }
+
+  @Test
   void stopWithShortTailsSyncsOnlyTheSegmentAndWritesOneFile() {
     fill("value");
     calls.clear();

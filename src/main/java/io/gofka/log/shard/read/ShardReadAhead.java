@@ -37,6 +37,12 @@ final class ShardReadAhead {
   /** What is loaded and not read yet, for all consumers of a shard together. */
   static final int MAX_UNREAD_BYTES = 64 << 20;
 
+  /**
+   * A sequence reads this much without read-ahead after a load was in vain: its bytes have left the
+   * page cache or their verification has expired, or the system can't tell what is cached.
+   */
+  static final int PAUSE_BYTES = 32 << 20;
+
   /** For a further sequence, the sequence with the oldest read is forgotten. */
   static final int MAX_SEQUENCES = 1_024;
 
@@ -57,8 +63,8 @@ final class ShardReadAhead {
     int to;
     long readAtMs;
     int loadedTo;
-    // Loaded bytes have left the page cache before they were read, or the system can't tell.
-    boolean isFutile;
+    // Nothing is loaded ahead until a read ends at this position or later.
+    long pausedTo;
 
     Sequence(TopicIdPartition partition, SegmentRange first) {
       this.partition = partition;
@@ -111,7 +117,9 @@ final class ShardReadAhead {
       continued.ifPresent(this::forget);
     } else if (continued.isPresent()) {
       Sequence sequence = continued.get();
-      sequence.isFutile |= needsDisk && sequence.to < range.to() && range.to() <= sequence.loadedTo;
+      if (needsDisk && sequence.to < range.to() && range.to() <= sequence.loadedTo) {
+        sequence.pausedTo = (long) range.to() + PAUSE_BYTES;
+      }
       advance(sequence, offset, range, load.orElse(range).to());
       if (wantedBytes(sequence) > 0) {
         due.add(sequence);
@@ -155,7 +163,7 @@ final class ShardReadAhead {
   private int wantedBytes(Sequence sequence) {
     int readBytes = sequence.to - sequence.from;
     int sequenceBytes = sequence.to - sequence.firstPosition;
-    if (sequence.isFutile
+    if (sequence.to < sequence.pausedTo
         || sequence.from == sequence.firstPosition
         || sequenceBytes < MIN_SEQUENCE_BYTES
         || readBytes > MAX_WINDOW_BYTES) {

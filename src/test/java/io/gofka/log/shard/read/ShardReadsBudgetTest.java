@@ -58,6 +58,18 @@ class ShardReadsBudgetTest {
   }
 
   @Test
+  void consumerThatHasPausedIsSoonReadAheadAgain() {
+    TopicIdPartition partition = shard.fill("topic", 500);
+    shard.evictLater();
+    shard.consume(partition, 0, 50);
+    shard.host.elapse(5_000);
+    shard.consume(partition, 50, 450);
+    shard.resetCounts();
+    shard.consume(partition, 450, 500);
+    assertEquals(0, shard.counts.fetchesThatWaited);
+  }
+
+  @Test
   void recordsThatWereJustWrittenNeedNoWorker() {
     TopicIdPartition partition = shard.fill("topic", 80);
     int tasksBefore = shard.host.workerTasks();

@@ -33,9 +33,9 @@
  * <h2>On disk</h2>
  *
  * <p>A partition is a folder {@code topic-N} in a log directory, created with its first record, or
- * earlier if it is among many new partitions.
- * Where the file system ignores case, it may be in a subfolder: see {@code CaseSensitiveDisk}.
- * "With a stamp" means that {@code Stamp} protects the file against damage and confusion.
+ * earlier if it is among many new partitions. Where the file system ignores case, it may be in a
+ * subfolder: see {@code CaseSensitiveDisk}. "With a stamp" means that {@code Stamp} protects the
+ * file against damage and confusion.
  *
  * <table>
  *   <caption>Files of a partition</caption>

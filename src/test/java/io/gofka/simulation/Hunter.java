@@ -34,6 +34,8 @@ public enum Hunter implements LongConsumer {
   COMPACTED_DAMAGE,
   /** Its seeds take the {@link NamedTests} in turn. */
   REPAIR_TESTS,
+  /** Its seeds take the {@link NamedTests} in turn. */
+  STOP_TESTS,
   SCHEMAS,
   MIRRORS,
   TIERS,
@@ -63,6 +65,7 @@ public enum Hunter implements LongConsumer {
       case DAMAGE -> DamageMutants.all();
       case COMPACTED_DAMAGE -> DamageMutants.inCompactedLogs();
       case REPAIR_TESTS -> DamageMutants.inRareRepairs();
+      case STOP_TESTS -> StopMutants.all();
       case SCHEMAS -> SchemaMutants.all();
       case MIRRORS -> MirrorMutants.all();
       case TIERS -> TierMutants.all();
@@ -103,6 +106,7 @@ public enum Hunter implements LongConsumer {
       case DAMAGE -> DamageSimulation.run(seed, false).check();
       case COMPACTED_DAMAGE -> DamageSimulation.runCompacted(seed, false).check();
       case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.check(seed);
+      case STOP_TESTS -> StopMutants.TESTS.check(seed);
       case SCHEMAS -> SchemaSimulation.run(seed, false).check();
       case MIRRORS -> MirrorSimulation.run(seed, false).check();
       case TIERS -> TierSimulation.run(seed, false).check();
@@ -131,6 +135,7 @@ public enum Hunter implements LongConsumer {
       case KILL_POINTS -> Scenario.all().size();
       case ELECTION_TESTS -> ElectionMutants.TESTS.classes().size();
       case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.classes().size();
+      case STOP_TESTS -> StopMutants.TESTS.classes().size();
       default -> 500;
     };
   }

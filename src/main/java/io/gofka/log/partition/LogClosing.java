@@ -22,6 +22,9 @@ import java.util.Optional;
  *       syncs what step 2 has not, and then stores that the log is durable.
  * </ol>
  *
+ * <p>Even with nothing to write, a segment's sync makes the device flush its cache. So the owner
+ * may waive that sync, see {@link #onErrorsReported}.
+ *
  * <p>A log with a short tail behind its recovery point stores only its synced offset. Reading that
  * tail at the next start costs less than writing and reading an index, a snapshot and the epochs. A
  * damaged log always gets its index: damage in a synced tail keeps a log from being opened.
@@ -33,6 +36,7 @@ public final class LogClosing {
   private final StagedFiles staged;
   private final End end;
   private final boolean keepsRecoveryPoint;
+  private boolean areErrorsReported;
 
   /** What the staged files depend on. */
   private record End(Segment active, int sizeBytes, List<OffsetAndEpoch> epochs) {}
@@ -80,15 +84,26 @@ public final class LogClosing {
     }
   }
 
+  /** After {@link #onFolderSynced}: that sync counts for the segments too. */
+  public void onErrorsReported() {
+    areErrorsReported = true;
+  }
+
   /** The last task of the log. */
   public Optional<DiskTask> finish() throws IOException {
     if (!end.equals(currentEnd()) || (keepsRecoveryPoint && !log.damage().isEmpty())) {
       return log.close();
     }
+    LogDurability durability = log.durability();
+    long endOffset = log.logEndOffset();
+    boolean isSynced = areErrorsReported && !durability.needsOwnSync();
     if (keepsRecoveryPoint) {
-      return hasWork() ? Optional.of(log.flush()) : Optional.empty();
+      return hasWork()
+          ? Optional.of(isSynced ? durability.noteSynced(endOffset) : log.flush())
+          : Optional.empty();
     }
     List<DiskTask> proofs = recoveryPoint.advance(end.active(), staged::replaceEventually);
-    return Optional.of(log.durability().sync(log.logEndOffset(), proofs));
+    return Optional.of(
+        isSynced ? durability.noteSynced(endOffset, proofs) : durability.sync(endOffset, proofs));
   }
 }

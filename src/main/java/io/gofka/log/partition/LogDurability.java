@@ -133,6 +133,21 @@ public final class LogDurability {
     return new SegmentSync(disk, folder, unproven, all, afterSync, () -> onSynced(upTo));
   }
 
+  /** The task of {@link #sync} for a log whose records and names are known to be durable. */
+  DiskTask noteSynced(long upTo) throws IOException {
+    return noteSynced(upTo, List.of(syncedOffset.advanceTo(segments.lastBatchEnd())));
+  }
+
+  /** The same, with the tasks of {@link #sync(long, List)}. */
+  DiskTask noteSynced(long upTo, List<DiskTask> afterSync) throws IOException {
+    return new SegmentSync(disk, folder, unproven, List.of(), afterSync, () -> onSynced(upTo));
+  }
+
+  /** Whether a sync would write records again, or has to include removed segments. */
+  boolean needsOwnSync() {
+    return unproven.isPresent() || !leaving.isEmpty();
+  }
+
   /** Writes an append, and makes it and everything before it durable. */
   public DiskTask writeAndSync(LogAppend append) throws IOException {
     long upTo = append.endOffset();

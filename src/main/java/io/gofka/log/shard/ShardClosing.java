@@ -112,7 +112,7 @@ final class ShardClosing {
         () -> group.disk().syncTogether(folders),
         synced -> {
           if (synced) {
-            ready.forEach(each -> each.steps().onFolderSynced());
+            onSynced(ready, group.disk().reportsErrorsTogether());
           }
           finish(group);
         },
@@ -120,6 +120,19 @@ final class ShardClosing {
           LOG.warn("Partitions in {} are synced one by one", group.disk().description(), failure);
           finish(group);
         });
+  }
+
+  /**
+   * The shared sync can miss a write error. For a log that another replica has, the lost write is
+   * then damage that the other replica repairs. Every other log syncs its segments too.
+   */
+  private static void onSynced(List<Closing> closings, boolean reportsErrors) {
+    for (Closing closing : closings) {
+      closing.steps().onFolderSynced();
+      if (reportsErrors && closing.isCurrent() && closing.partition().isCopied()) {
+        closing.steps().onErrorsReported();
+      }
+    }
   }
 
   private void finish(Group group) {

@@ -21,16 +21,17 @@
  * </ul>
  *
  * <p>The classes here use these folders to look after whole logs. {@link ShardOpening} opens logs,
- * {@link ShardNewFolders} prepares many new logs, and {@link ShardClosing} closes them. {@link ShardTidying} and {@link ShardMemory} do the regular
- * maintenance. After a disk failure, {@link DirectoryAnnouncements} tells the node, and {@link
- * ShardRetries} brings the partitions back.
+ * {@link ShardNewFolders} prepares many new logs, and {@link ShardClosing} closes them. {@link
+ * ShardTidying} and {@link ShardMemory} do the regular maintenance. After a disk failure, {@link
+ * DirectoryAnnouncements} tells the node, and {@link ShardRetries} brings the partitions back.
  *
  * <h2>A stop with many logs</h2>
  *
  * <p>From 128 written logs for each shard and log directory on, a stop syncs the whole file system
  * with {@code /bin/sync -f}, and then each log's newest segment. That needs Linux with ext4 or XFS.
  * Elsewhere, or if the program is missing, fails or is slow, each file and folder is synced
- * separately.
+ * separately. From Linux 5.8 on, a log skips the sync of its segment if another replica has all its
+ * records.
  *
  * <p>In such a stop, a log with at most 32 KiB behind its recovery point stores only its end
  * offset, and the next start scans these bytes. For their producers, {@code

@@ -121,6 +121,15 @@ public interface Disk {
     return false;
   }
 
+  /**
+   * Whether {@link #syncTogether} fails after a write error of any file. The kernel reports an
+   * error only once, so the call misses an error that another program's sync of the whole file
+   * system has got. Doesn't block.
+   */
+  default boolean reportsErrorsTogether() {
+    return false;
+  }
+
   // ---- state of the disk
 
   /**

@@ -238,6 +238,11 @@ public final class FileDisk implements Disk {
     return FileSystemSync.LOCAL.sync(paths);
   }
 
+  @Override
+  public boolean reportsErrorsTogether() {
+    return FileSystemSync.LOCAL.reportsErrors(System.getProperty("os.version"));
+  }
+
   private void forceFolder(Path folder) throws IOException {
     if (FileDisks.WINDOWS) {
       // Java can't open a folder there. NTFS writes changes of names to its journal, in order.

@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 
 /**
@@ -35,11 +37,14 @@ final class FileSystemSync {
    */
   private static final long WAIT_MS_PER_FOLDER = 2;
 
+  private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+
   static final FileSystemSync LOCAL = new FileSystemSync(Path.of("/bin/sync"), TYPES, 1_000);
 
   private final Path program;
   private final Set<String> types;
   private final long minWaitMs;
+  private volatile boolean hasFailed;
 
   FileSystemSync(Path program, Set<String> types, long minWaitMs) {
     this.program = program;
@@ -66,12 +71,29 @@ final class FileSystemSync {
       }
       return run(command, minWaitMs + WAIT_MS_PER_FOLDER * folders.size());
     } catch (IOException | UnsupportedOperationException failure) {
+      hasFailed = true;
       LOG.info("Partitions are synced one by one: {}", failure.toString());
       return false;
     } catch (InterruptedException interrupted) {
+      hasFailed = true;
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /**
+   * Whether a write error makes {@link #sync} fail, as it does from Linux 5.8 on. After a failure,
+   * later calls succeed without the lost data.
+   *
+   * @param kernel its release, such as {@code 6.1.0-13-amd64}
+   */
+  boolean reportsErrors(String kernel) {
+    Matcher release = RELEASE.matcher(kernel);
+    if (hasFailed || !release.lookingAt()) {
+      return false;
+    }
+    int major = Integer.parseInt(release.group(1));
+    return major > 5 || (major == 5 && Integer.parseInt(release.group(2)) >= 8);
   }
 
   private static boolean run(List<String> command, long waitMs)

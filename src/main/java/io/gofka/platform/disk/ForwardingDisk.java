@@ -110,6 +110,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public boolean reportsErrorsTogether() {
+    return disk.reportsErrorsTogether();
+  }
+
+  @Override
   public boolean isSyncing() {
     return disk.isSyncing();
   }

@@ -297,7 +297,7 @@ public final class FaultyDisk implements Disk {
 
   /**
    * With {@link Fault#EIO}, the records of the first folder don't reach the disk, and only the next
-   * sync of each file reports that, as in Linux before 5.8.
+   * sync of each file reports that, as when another program's sync has got the error.
    */
   @Override
   public boolean syncTogether(List<String> folders) {
@@ -317,6 +317,11 @@ public final class FaultyDisk implements Disk {
       }
     }
     return !rootFails && disk.syncTogether(folders);
+  }
+
+  @Override
+  public boolean reportsErrorsTogether() {
+    return disk.reportsErrorsTogether();
   }
 
   private final class File extends ForwardingFile {

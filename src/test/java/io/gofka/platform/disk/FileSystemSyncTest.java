@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,25 @@ class FileSystemSyncTest {
   void programThatIsMissingOrFailsHasNotSynced() throws IOException {
     assertFalse(syncWith(directory.resolve("missing"), Hang.NEVER_MS));
     assertFalse(syncWith(program("exit 1"), Hang.NEVER_MS));
+  }
+
+  @Test
+  void errorsAreReportedFromLinux58On() throws IOException {
+    var sync = new FileSystemSync(program("exit 0"), ownType(), Hang.NEVER_MS);
+    assertEquals(
+        List.of("5.8.0", "5.15.0-91-generic", "6.1.0-13-amd64"),
+        Stream.of("", "4.18.0-513.el8", "5.7.19", "5.8.0", "5.15.0-91-generic", "6.1.0-13-amd64")
+            .filter(sync::reportsErrors)
+            .toList());
+  }
+
+  @Test
+  void syncOfOneShardThatHasGotAnErrorHidesItFromTheOtherShards() throws IOException {
+    var sync = new FileSystemSync(program("exit 1"), ownType(), Hang.NEVER_MS);
+    assertFalse(sync.sync(List.of(directory)));
+    program("exit 0");
+    assertTrue(sync.sync(List.of(directory)));
+    assertFalse(sync.reportsErrors("6.1.0"));
   }
 
   @Test

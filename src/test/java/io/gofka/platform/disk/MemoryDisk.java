@@ -493,6 +493,11 @@ public final class MemoryDisk implements Disk {
     }
   }
 
+  @Override
+  public boolean reportsErrorsTogether() {
+    return true;
+  }
+
   private final class File implements DiskFile {
     private final Content content;
 

@@ -47,6 +47,8 @@ public final class ShardPartition {
   private boolean syncFailed;
   private boolean held;
   private int cuts;
+  // The high watermark when this replica was last in sync beside another replica.
+  private long copiedEndOffset;
   private boolean flushing;
   private boolean flushAgain;
   private boolean flushTimerSet;
@@ -136,7 +138,18 @@ public final class ShardPartition {
     if (changed.leaderEpoch() != image.leaderEpoch()) {
       log.ifPresent(open -> open.tier().forgetLeaderStart());
     }
+    copiedEndOffset = copiedEndOffset();
     image = changed;
+  }
+
+  /** Whether another replica has had all records of the open log. */
+  public boolean isCopied() {
+    return !hasSingleReplica() && copiedEndOffset() >= log().logEndOffset();
+  }
+
+  private long copiedEndOffset() {
+    boolean sharesIsr = image.isr().size() > 1 && image.isr().contains(brokerId);
+    return sharesIsr && log.isPresent() ? log.get().highWatermark() : copiedEndOffset;
   }
 
   public PartitionImage image() {
@@ -174,6 +187,7 @@ public final class ShardPartition {
     releaseProducers();
     opened.track(limits.openFiles(), limits.producers());
     log = Optional.of(opened);
+    copiedEndOffset = 0;
     become(LogState.SERVING);
     opened.updateConfig(config);
     opened.tier().update(pointer);
@@ -210,6 +224,7 @@ public final class ShardPartition {
     other.track(limits.openFiles(), limits.producers());
     log.ifPresent(before -> other.onCommitted(before.highWatermark()));
     log = Optional.of(other);
+    copiedEndOffset = 0;
     other.updateConfig(config);
     other.tier().update(pointer);
     other.tier().setNeedsConfirmations(needsConfirmations);

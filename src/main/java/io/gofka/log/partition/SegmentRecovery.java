@@ -310,7 +310,7 @@ final class SegmentRecovery {
         }
         continue;
       }
-      Optional<Kind> kind = damageKind(found);
+      Optional<Kind> kind = damageKind(found, next.isPresent());
       if (kind.isEmpty()) {
         damagedPlace = missingAfter(endOf(found.segment), next);
       }
@@ -537,7 +537,7 @@ final class SegmentRecovery {
   // ---- the end of the log
 
   /** Empty if the log is cut after the segment's valid batches, or refused. */
-  private Optional<Kind> damageKind(Found found) throws IOException {
+  private Optional<Kind> damageKind(Found found, boolean isFollowed) throws IOException {
     Segment segment = found.segment;
     if (past.isEmpty() || segment.sizeBytes() == found.fileSize) {
       return Optional.empty();
@@ -552,6 +552,9 @@ final class SegmentRecovery {
     boolean hasNoRecords = found.fileSize - segment.sizeBytes() <= RecordBatch.HEADER_BYTES;
     if (isOnlyReplica && !reachesSyncedOffset && hasNoRecords) {
       return Optional.empty(); // The offsets are missing: see LogTruncation.leaveGap.
+    }
+    if (isFollowed && !isOnlyReplica && !reachesSyncedOffset) {
+      return Optional.of(Kind.CHANGED); // The segment was complete, so it has no unfinished write.
     }
     try (DiskFile file = disk.open(segment.path())) {
       var tail = new InvalidTail(file, segment, found.fileSize);

@@ -204,6 +204,18 @@ class DamagedSectorTest extends KilledShards {
   }
 
   @Test
+  void lastBatchOfACompleteSegmentThatLooksUnfinishedIsPatched() throws IOException {
+    start(3);
+    shards.append(3);
+    shards.log(1).rollEarly(ManualShardHost.NOW);
+    append(3);
+    disguiseAsUnfinishedWrite(2);
+    disk(1).delete(LogFiles.index(shards.log(1).folder(), 0));
+    killAllWithoutALeader();
+    assertWhole(1);
+  }
+
+  @Test
   void syncedBatchThatLooksUnfinishedIsPatched() throws IOException {
     start(3);
     append(RECORDS);

@@ -114,7 +114,9 @@ final class PartitionSearch {
     FoundPartition listed = newest.map(choice).orElse(FoundPartition.none(index));
     manifestStartOffset = newest.map(it -> it.manifest().startOffset());
     FoundPartition found = listed;
-    if (!uploads.isEmpty() && uploads.firstKey().generation() > listed.pointer().generation()) {
+    if (!uploads.isEmpty()
+        && (uploads.firstKey().generation() > listed.pointer().generation()
+            || newest.filter(read -> replaces(uploads.firstKey(), read)).isPresent())) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
       found = fromPieces(history, newest, listed).orElse(listed);
     }
@@ -344,9 +346,15 @@ final class PartitionSearch {
   }
 
   private static boolean follows(StoredPiece stored, ReadManifest read) {
-    return stored.key().generation() > read.key().generation()
+    return (stored.key().generation() > read.key().generation() || replaces(stored.key(), read))
         && stored.piece().endOffset() > read.manifest().endOffset()
         && roundOf(stored.mark()) >= read.round();
+  }
+
+  /** A later leader uses a generation again only if its manifest was never committed. */
+  private static boolean replaces(ObjectKey upload, ReadManifest read) {
+    return upload.generation() == read.key().generation()
+        && upload.leaderEpoch() > read.key().leaderEpoch();
   }
 
   private static List<Piece> lastWithoutHole(List<Piece> pieces, List<Piece> lost) {

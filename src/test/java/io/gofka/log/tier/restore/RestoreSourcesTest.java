@@ -67,6 +67,7 @@ class RestoreSourcesTest {
     private final int run;
     private final List<List<Piece>> partitions = List.of(new ArrayList<>(), new ArrayList<>());
     private int[] generations = new int[2];
+    private int leaderEpoch;
     private Lineage lineage = Lineage.EMPTY;
     private Optional<Mark> mark = Optional.empty();
 
@@ -99,7 +100,8 @@ class RestoreSourcesTest {
     }
 
     ObjectKey key(int partition, int generation, Kind kind) {
-      return new ObjectKey(ObjectKey.folderOf(FOLDER, partition), generation, 0, run, kind);
+      return new ObjectKey(
+          ObjectKey.folderOf(FOLDER, partition), generation, leaderEpoch, run, kind);
     }
 
     void upload(int partition, int count) {
@@ -334,6 +336,19 @@ class RestoreSourcesTest {
     original.lose(Kind.LOG, 3);
     assertEquals("30-50 of 1", taken(plan()));
     assertHas("20 earlier offsets are in the bucket", plan().described().notes());
+  }
+
+  @Test
+  void uncommittedManifestOfAReplacedLeaderDoesNotHideItsSuccessorsUpload() {
+    original.round();
+    original.upload(0, 1);
+    original.putManifest(0);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+
+    assertEquals("0-20 of 1", taken(plan()));
   }
 
   /** With offsets 15 to 29, ten seconds ago. The fourth upload was never committed. */

@@ -21,6 +21,7 @@ public final class ProtectionRule {
   public static final ProtectionRule NONE = new ProtectionRule(Optional.empty(), Optional.empty());
 
   private static final ShellCommand SET = ShellCommand.of("gofka configs set broker all");
+  private static final ShellCommand UNPROTECT = ShellCommand.of("gofka topics unprotect");
   private static final String REMEDY = "To allow that, first run: ";
 
   private record Names(String pattern, Predicate<String> matcher) {}
@@ -80,10 +81,16 @@ public final class ProtectionRule {
         && StreamsTopics.markers(topic).stream().noneMatch(isMarker);
   }
 
-  /** Appends options to the command that each {@link #refusal} in the text ends with. */
+  /** Adds options to the command that each {@link #refusal} in the text ends with. */
   public static String withOptions(String text, ShellCommand options) {
+    String ofOlderNodes = Pattern.quote(SET + " ") + ShellCommand.QUOTED_WORD;
     return text.replaceAll(
-        Pattern.quote(REMEDY + SET + " ") + ShellCommand.QUOTED_WORD,
+        Pattern.quote(REMEDY)
+            + "(?:"
+            + Pattern.quote(UNPROTECT.toString())
+            + "|"
+            + ofOlderNodes
+            + ")",
         "$0" + Matcher.quoteReplacement((" " + options).stripTrailing()));
   }
 
@@ -92,16 +99,12 @@ public final class ProtectionRule {
     return refusal(topic, "it can't be deleted");
   }
 
-  /** The message that refuses a change of a topic, with the way out. */
+  /**
+   * The message that refuses a change of a topic, with the way out. It quotes no pattern, since the
+   * patterns name other topics.
+   */
   public String refusal(String topic, String how) {
-    String lifting = excluded.map(it -> it.pattern() + "|").orElse("") + PatternNames.exact(topic);
-    return "Topic '%s' is protected by %s=%s: %s. %s%s"
-        .formatted(
-            topic,
-            PROTECTED_PATTERN,
-            pattern().orElseThrow(),
-            how,
-            REMEDY,
-            SET.followedBy("'%s=%s'", UNPROTECTED_PATTERN, lifting));
+    return "Topic '%s' is protected: %s. %s%s"
+        .formatted(topic, how, REMEDY, UNPROTECT.followedBy("%s", topic));
   }
 }

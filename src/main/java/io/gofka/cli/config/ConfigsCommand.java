@@ -92,6 +92,7 @@ public final class ConfigsCommand implements Callable<Integer> {
       return connection.use(
           kafka -> {
             owner.check(connection, kafka);
+            parsed.keySet().forEach(name -> owner.warnIfUnknown(connection, name));
             warnings.give(connection, Tools.of(kafka), resource, parsed, Set.of());
             connection.await(kafka.admin().ensureSettings(resource, parsed));
             Map<String, Object> now = new TreeMap<>(parsed);

@@ -62,6 +62,19 @@ final class Owner {
     return ConfigResource.broker(Integer.parseInt(name));
   }
 
+  /** Brokers store any name, as Apache Kafka does for its plugins. */
+  void warnIfUnknown(ClientConnection connection, String setting) {
+    if (kind.startsWith("broker") && BrokerConfigs.isUnknown(setting)) {
+      connection.warn(
+          "Gofka has no broker setting %s, so it has no effect on a Gofka cluster.%s"
+              .formatted(
+                  setting,
+                  setting.startsWith("http.") || setting.startsWith("server.")
+                      ? " A setting of the node belongs into its configuration file, and needs a restart."
+                      : ""));
+    }
+  }
+
   /** Whether the value of a setting must not be printed. */
   boolean isSecret(String setting) {
     return kind.startsWith("broker") && BrokerConfigs.isSensitive(setting);

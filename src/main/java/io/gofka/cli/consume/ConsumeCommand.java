@@ -326,6 +326,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     search.warning().ifPresent(connection.err()::println);
     List<Field> fields = columns.fields();
+    if (fields.isEmpty()) {
+      connection.err().println("No record has fields there, so nothing is printed.");
+    } else if (!output.namesColumns(connection)) {
+      connection
+          .err()
+          .println("Columns: " + String.join(", ", fields.stream().map(Field::name).toList()));
+    }
     printer =
         fields.isEmpty()
             ? (record, out) -> {}

@@ -32,7 +32,7 @@ public final class OutputOptions {
       paramLabel = "FIELDS",
       description =
           "Print these fields with tabs between them, such as 'key,value.status'. Also with --csv"
-              + " and --json. 'value.*' is a column for each field.")
+              + " and --json. In 'gofka consume', 'value.*' is a column for each field.")
   private String columns;
 
   @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
@@ -94,7 +94,7 @@ public final class OutputOptions {
     return new CountPrinter(
         decoder,
         new FieldCounts(Field.list(fields), MAX_COUNT_BYTES),
-        rowFormat(connection, formats.nullText().orElse("null")),
+        rowFormat(connection, formats.nullText().orElse("(none)")),
         StandardStreams.isShown());
   }
 
@@ -149,6 +149,11 @@ public final class OutputOptions {
     return forPeople
         ? text
         : new LossWarning(text, formats.nullText().isPresent(), connection.err()::println);
+  }
+
+  /** Whether the output says what its columns are. */
+  boolean namesColumns(ClientConnection connection) {
+    return csv || connection.json();
   }
 
   /** Whether the output names the schema of each record. */

@@ -13,6 +13,7 @@ import io.gofka.cli.topic.TopicLookup;
 import io.gofka.cli.topic.TopicsCommand;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewTopic;
 import io.gofka.client.Setting;
@@ -193,6 +194,11 @@ public final class CopyTopic implements Callable<Integer> {
     CopyRun.Target plan =
         append ? existing(topic, target, name) : created(source, topic, target, name);
     warn(plan);
+    boolean keepsTombstones = chosen.filters() && isCompacted(plan, target);
+    if (keepsTombstones) {
+      connection.warn(
+          "The target is compacted, so all tombstones are copied. A key whose newer value doesn't match keeps its older value there.");
+    }
     String shownName = isElsewhere() ? name + " at " + there.addresses().get(0) : name;
     JsonObject result = JsonObject.of("source", topic.name(), "target", name);
     if (dryRun) {
@@ -216,12 +222,31 @@ public final class CopyTopic implements Callable<Integer> {
         new CopyRun(there, target, plan)
             .copy(
                 range,
-                StrictFilter.of(chosen, connection, registry, source),
+                StrictFilter.of(chosen, connection, registry, source)
+                    .or(record -> keepsTombstones && record.value() == null),
                 check(source, target));
     connection.print(
         "%s copied from %s to %s.".formatted(Counts.of(copied, "record"), topic.name(), shownName),
         result.put("copied", copied));
     return 0;
+  }
+
+  private boolean isCompacted(CopyRun.Target plan, Gofka target) {
+    String policy = "cleanup.policy";
+    if (!append) {
+      var planned = plan.settings();
+      return String.valueOf(planned.afterwards().getOrDefault(policy, planned.first().get(policy)))
+          .contains("compact");
+    }
+    try {
+      return Optional.ofNullable(
+              there.await(target.admin().settings(ConfigResource.topic(plan.name()))).get(policy))
+          .flatMap(Setting::value)
+          .filter(value -> value.contains("compact"))
+          .isPresent();
+    } catch (GofkaException.AccessDenied unknown) {
+      return true; // A needless tombstone does less harm than a deleted key that comes back.
+    }
   }
 
   private CopyRun.Target existing(TopicDescription topic, Gofka target, String name) {

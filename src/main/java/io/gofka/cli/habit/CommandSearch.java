@@ -206,10 +206,18 @@ final class CommandSearch {
     }
     boolean lists = verb.get() == Verb.LIST;
     boolean hasNames = plainWord(at + 1) >= 0 || options().anyMatch(it -> it.matches("-[tg]"));
+    // In a name's place, a word such as "status" may be a name.
+    boolean isSure =
+        lists
+            && (word.matches("ls|list")
+                || hasNames
+                || movedVerb.isPresent()
+                || rest.get(at).startsWith("-")
+                || command.getCommandSpec().positionalParameters().isEmpty());
     return verb.get()
         .below(command, hasNames)
         .or(() -> Optional.of(command).filter(it -> lists && Correction.isHarmless(it)))
-        .filter(found -> take(at, found, lists ? Kind.SAME : Kind.GUESS))
+        .filter(found -> take(at, found, isSure ? Kind.SAME : Kind.GUESS))
         .isPresent();
   }
 

@@ -32,6 +32,8 @@ public record Correction(
               + "|configs|users|user-groups|acls|quotas|profiles|cluster|brokers|doctor|consume|produce"
               + "|version|(\\S+ )?help|\\S+ (list|describe|show))");
 
+  private static final Pattern MEMBER = Pattern.compile("(?s)(?:-[a-z]*g|--group|--queue).*");
+
   /** A hint may end up in a log. */
   private static final Pattern SECRET =
       Pattern.compile("(?is).*(secret|password|jaas|token|key=|://.*@).*");
@@ -58,13 +60,20 @@ public record Correction(
               Optional<CommandLine> parsed = parsed(root, words);
               boolean mayRun =
                   findings.isSure()
-                      && (isHarmless(parsed.orElse(command))
+                      && ((isHarmless(parsed.orElse(command))
+                              && !hasRiskyOption(command, typed, words))
                           || parsed.filter(CommandLine::isUsageHelpRequested).isPresent());
               boolean isWhole = parsed.isPresent() && words.stream().allMatch(Correction::isShown);
               Optional<String> guess =
                   Optional.of(isWhole ? words : path(command))
                       .filter(it -> !command.equals(root) && (isWhole || !startsWith(typed, it)))
-                      .map(it -> "did you mean " + shellCommand(command, it).inQuotes() + "?");
+                      .map(
+                          it ->
+                              "did you mean "
+                                  + shellCommand(command, it).inQuotes()
+                                  + (it.size() < words.size()
+                                      ? " with your options and values?"
+                                      : "?"));
               return new Correction(
                   command, words, problem, findings.advice().or(() -> guess), mayRun);
             });
@@ -77,6 +86,16 @@ public record Correction(
 
   static boolean isHarmless(CommandLine command) {
     return HARMLESS.matcher(command.getCommandSpec().qualifiedName()).matches();
+  }
+
+  /** A member of a group commits offsets, and --json changes which records produce stores. */
+  private static boolean hasRiskyOption(
+      CommandLine command, List<String> typed, List<String> words) {
+    return switch (command.getCommandName()) {
+      case "consume" -> words.stream().anyMatch(word -> MEMBER.matcher(word).matches());
+      case "produce" -> words.contains("--json") && !typed.contains("--json");
+      default -> false;
+    };
   }
 
   private static List<String> path(CommandLine command) {

@@ -65,14 +65,16 @@ final class HabitTable {
           groups create !> a group begins with its first consumer, as in 'gofka consume TOPIC --group GROUP'
           transactions (abort|delete) ~> transactions end
           transactions find-hanging ~> transactions --hanging
-          acls create !> write 'gofka acls allow PRINCIPAL OPERATION --topic TOPIC', or deny for allow
+          acls create !> write 'gofka acls allow PRINCIPAL OPERATION --topic TOPIC', or the same with deny
+          auth !> 'gofka acls check' says what a user may do
+          cluster log-?dirs !> 'gofka topics TOPIC' shows the sizes of partitions
           schemas (schemas?|subjects?) => schemas
           configs (users?|clients?) !> 'gofka users' has passwords, and 'gofka quotas' has quotas
           configs (get-contexts|current-context) ~> profiles
           (configs|profiles) (use-context|switch)|use-context ~> profiles use
           cluster (health|check) => doctor
           cluster (metadata|nodes) => cluster
-          (cluster|brokers) (configs?|settings) !> write 'gofka configs broker all', or a broker's id for all
+          (cluster|brokers) (configs?|settings) !> write 'gofka configs broker all' for the defaults, or 'gofka configs broker ID'
           (cluster|brokers) decommission|brokers delete ~> cluster remove
           cluster (start|create|delete) !> 'gofka server' starts a node, and 'gofka dev' a throwaway cluster
           backup create ~> backup run
@@ -121,7 +123,7 @@ final class HabitTable {
           --(?:members|offsets|state) => GROUP
           --exclude-internal !> the list has internal topics only with --internal
           --(?:under-replicated|unavailable|under-min-isr)-partitions !> 'gofka topics' shows such partitions in its column STATE
-          -o=(?:yaml|wide|table|text|jsonpath.*)|--output=.* !> the output is text, or JSON with --json
+          (?:-o|--format)=(?:yaml|wide|table|text|jsonpath.*)|--output=.* !> the output is text, or JSON with --json
           --num=.* !> write --partitions N, with the new total number
           (?:-n|--namespace)=\\D.* !> Kafka has no namespaces, and --profile chooses a cluster
           --(?:reader-|formatter-)?property=(?:key.separator|(?:print|parse).key)=.* !> write --key-separator TEXT instead
@@ -146,7 +148,7 @@ final class HabitTable {
   private static Row row(String line) {
     int sign = line.indexOf("> ") - 1;
     return new Row(
-        Pattern.compile(line.substring(0, sign).strip(), Pattern.DOTALL),
+        Pattern.compile("\\A(?:" + line.substring(0, sign).strip() + ")\\z", Pattern.DOTALL),
         Kind.values()["=~!".indexOf(line.charAt(sign))],
         line.substring(sign + 2).strip());
   }

@@ -28,6 +28,9 @@ final class OptionSearch {
     while (at < words.size() && !words.get(at).equals("--")) {
       at += search.take(words.subList(at, words.size()));
     }
+    if (!words.contains("--follow") && (words.contains("-e") || words.contains("--end"))) {
+      search.result.remove("--follow"); // As kcat's -e ends what its -o begins.
+    }
     search.result.addAll(words.subList(at, words.size()));
     return search.result;
   }

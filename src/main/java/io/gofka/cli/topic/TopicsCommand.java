@@ -166,7 +166,8 @@ public final class TopicsCommand implements Callable<Integer> {
                             ranges.unknownPartitions(),
                             moving(kafka, all),
                             applications(kafka, all),
-                            guarded.orElse(Set.of()),
+                            // Scripts compare the column STATE with "ok".
+                            guarded.filter(any -> StandardStreams.isShown()).orElse(Set.of()),
                             out),
                     "There are no topics yet. Create one: "
                         + ProgramFile.command().followedBy("topics create NAME"));

@@ -147,7 +147,7 @@ public final class BrokerConfigs {
    * or of Kafka, no misspelled rule for topics or setting of self-balancing, and no setting of
    * Gofka without its prefix.
    */
-  static boolean isUnknown(String name) {
+  public static boolean isUnknown(String name) {
     return definition(name).type() == ConfigType.UNKNOWN
         && !RefusedKeys.isRefused(name)
         && !TopicPolicyKeys.hasPrefix(name)

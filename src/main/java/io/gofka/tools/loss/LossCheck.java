@@ -63,7 +63,6 @@ public final class LossCheck {
     }
     Uni<Losses> protection =
         limited(ProtectedTopics.unprotectedBy(tools, set, removed))
-            .map(topics -> new Losses(List.of(), topics, Optional.empty()))
             .onFailure()
             .recoverWithItem(
                 cause ->

@@ -8,6 +8,7 @@ import io.gofka.client.value.TopicNames;
 import io.gofka.common.ProtectionRule;
 import io.gofka.common.StreamsTopics;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.doctor.cluster.HiddenTopics;
 import io.smallrye.mutiny.Uni;
 import java.util.Collection;
 import java.util.HashMap;
@@ -71,25 +72,32 @@ public final class ProtectedTopics {
   }
 
   /** The topics whose protection ends with a change of the settings of all brokers, in order. */
-  static Uni<List<String>> unprotectedBy(
-      Tools tools, Map<String, String> set, Set<String> removed) {
+  static Uni<Losses> unprotectedBy(Tools tools, Map<String, String> set, Set<String> removed) {
     return Uni.combine()
         .all()
-        .unis(rule(tools), tools.topics().listing())
+        .unis(rule(tools), tools.topics().listing(), HiddenTopics.gaps(tools))
         .with(
-            (before, listing) -> {
+            (before, listing, hidden) -> {
               Map<String, String> after = new HashMap<>(before.settings());
               after.putAll(set);
               after.keySet().removeAll(removed);
               Collection<TopicLayout> all = listing.topics().values();
               ProtectionRule next = ruleIn(after);
               // A protection that is lifted for a moment must not be lost meanwhile.
-              return Stream.concat(
-                      lost(all, before, next),
-                      lost(all, before.withoutExceptions(), next.withoutExceptions()))
-                  .distinct()
-                  .sorted()
-                  .toList();
+              List<String> unprotected =
+                  Stream.concat(
+                          lost(all, before, next),
+                          lost(all, before.withoutExceptions(), next.withoutExceptions()))
+                      .distinct()
+                      .sorted()
+                      .toList();
+              return new Losses(
+                  List.of(),
+                  unprotected,
+                  hidden.stream()
+                      .findFirst()
+                      .filter(any -> before.pattern().isPresent())
+                      .map(why -> "Further topics may lose their protection. " + why));
             });
   }
 

@@ -66,7 +66,7 @@ class ProtectionInCommandsTest {
     String refusal = gofka(1, "apply " + file + " --delete --yes");
     assertFalse(gofka(0, "topics").contains("pay.new"));
     assertHas("Topic 'pay.old' is protected", refusal);
-    assertHas(WAY_OUT + "=pay[.]old", gofka(1, "apply " + file + " --delete --dry-run"));
+    assertHas("gofka topics unprotect", gofka(1, "apply " + file + " --delete --dry-run"));
 
     gofka(0, "configs set broker all " + WAY_OUT + "=pay[.]old");
     gofka(0, "apply " + file + " --delete --yes");
@@ -78,7 +78,7 @@ class ProtectionInCommandsTest {
     gofka(0, "topics create bank.b");
     gofka(0, "configs set broker all " + RULE + "=bank.a");
     Path file = Files.writeString(files.resolve("cluster.yaml"), "owns: {topics: [bank.a]}");
-    String lift = "broker all '" + WAY_OUT + "=bank[.]a' --bootstrap " + NODE.address();
+    String lift = "gofka topics unprotect --bootstrap " + NODE.address() + " bank.a";
 
     assertHas(lift, gofka(0, "topics delete bank.b bank.a --dry-run"));
     assertHas(lift, gofka(3, "records delete bank.a --before latest --dry-run --strict"));

@@ -89,7 +89,15 @@ class HabitsTest {
           2 | delete server                      | There is no command 'gofka delete'
           2 | groups delete g --offsets          | Unknown option: '--offsets'
           2 | acl --remove --allow-principal a --topic t | There is no command 'gofka acl'; did you mean 'gofka acls remove --allow a --topic t'?
-          2 | config set broker 1 ssl.key.password=a | There is no command 'gofka config'; did you mean 'gofka configs set'?
+          2 | config set broker 1 ssl.key.password=a | There is no command 'gofka config'; did you mean 'gofka configs set' with your options and values?
+          2 | -C -t orders -o beginning -e       | Unknown option: '-C'; did you mean 'gofka consume orders --from earliest -e'?
+          2 | auth can-i read orders             | There is no command 'gofka auth'; 'gofka acls check' says what a user may do
+          2 | groups --format yaml               | Unknown option: '--format'; the output is text, or JSON with --json
+          2 | subscribe orders                   | There is no command 'gofka subscribe'; did you mean 'gofka consume orders'?
+          2 | publish orders                     | There is no command 'gofka publish'; did you mean 'gofka produce orders'?
+          2 | produce orders -o json             | Unknown option: '-o'; did you mean 'gofka produce orders --json'?
+          2 | topic consume orders -g billing -e | There is no command 'gofka topic'; did you mean 'gofka consume orders -g billing -e'?
+          2 | topics status -o json              | There is no command 'gofka topics status'; did you mean 'gofka topics list --json'?
           2 | get topics -n kafka                | Unknown option: '-n'; Kafka has no namespaces, and --profile chooses a cluster
           2 | topics -q                          | Unknown option: '-q'
           2 | topics --nodes 3                   | Unknown option: '--nodes'
@@ -98,6 +106,12 @@ class HabitsTest {
           """)
   void otherHabitsOnlyGetAHint(int exitCode, String habit, String told) {
     assertEquals(told, gofka(exitCode, habit).lines().findFirst().orElseThrow());
+  }
+
+  @Test
+  void settingOfTheNodeIsNotTakenInSilence() {
+    String told = gofka(0, "configs set broker all http.rest_proxy_confluent_keys=true");
+    assertTrue(told.contains("belongs into its configuration file"), told);
   }
 
   @Test

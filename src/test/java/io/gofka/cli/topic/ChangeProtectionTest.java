@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.cli.StandardStreams;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.vertx.core.json.JsonObject;
@@ -79,7 +80,7 @@ class ChangeProtectionTest {
     gofka(0, "topics protect c c");
     assertEquals(List.of("a.b", "c"), protectedTopics());
     assertHas("is protected", gofka(1, "topics delete a.b --yes"));
-    assertHas("ok, protected", gofka(0, "topics"));
+    assertEquals(StandardStreams.isShown(), gofka(0, "topics").contains("ok, protected"));
     assertHas("0 B, protected", gofka(0, "topics a.b"));
     assertFalse(gofka(0, "topics a-b").contains("protected"));
 

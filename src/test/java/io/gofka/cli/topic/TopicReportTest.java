@@ -53,13 +53,13 @@ class TopicReportTest {
         Set.of(),
         Map.of(),
         APPLICATIONS,
-        Set.of(),
+        Set.of("orders"),
         new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS  OFFSETS     SIZE  STATE
         broken           1         2        ?        ?  1 partition without leader
-        orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync
+        orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync, protected
         """,
         out.toString());
   }

@@ -231,8 +231,7 @@ class TopicProtectionTest {
     given(ALL_BROKERS, RULE + "=local");
     controller.ask(start(2, "log.retention.ms=5000"));
     assertEquals(
-        "Topic 'local' is protected by %s=local: unless the node starts with log.retention.ms=5000, its retention.ms would change from 5 seconds to 1 second, which can delete older records. To allow that, first run: gofka configs set broker all '%s=local'"
-            .formatted(RULE, WAY_OUT),
+        "Topic 'local' is protected: unless the node starts with log.retention.ms=5000, its retention.ms would change from 5 seconds to 1 second, which can delete older records. To allow that, first run: gofka topics unprotect local",
         controller.refused(INVALID_REGISTRATION, start(2, "log.retention.ms=1000")));
   }
 

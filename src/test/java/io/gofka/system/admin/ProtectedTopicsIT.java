@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @InCi
 class ProtectedTopicsIT {
   private static final String WAY_OUT = "gofka.topic.policy.unprotected.pattern";
+  private static final String UNPROTECT = "gofka topics unprotect";
   private static final TopicPartition ORDERS = new TopicPartition("shop.orders", 0);
   private static final TopicPartition REPARTITION = new TopicPartition("shop.a-repartition", 0);
   private static final ConfigResource TOPIC =
@@ -79,15 +80,15 @@ class ProtectedTopicsIT {
         get(set(admin, BROKERS, "gofka.topic.policy.protected.pattern", "shop[.].*"));
 
         String message = refusal(admin.deleteTopics(List.of(ORDERS.topic())).all());
-        assertTrue(message.contains(WAY_OUT + "=shop[.]orders"), message);
+        assertTrue(message.endsWith(UNPROTECT + " shop.orders"), message);
         refusal(empty(admin, ORDERS));
         refusal(set(admin, TOPIC, "retention.ms", "360000"));
         refusal(set(admin, BROKERS, "log.cleanup.policy", "compact"));
         get(empty(admin, REPARTITION));
-        assertSays(node, "records delete shop.orders --before latest --yes", 1, WAY_OUT);
+        assertSays(node, "records delete shop.orders --before latest --yes", 1, UNPROTECT);
         assertSays(node, "configs set topic shop.orders retention.ms=6m", 1, "7 days to 6 minutes");
         Path file = Files.writeString(files.resolve("c.yaml"), "owns: {topics: [shop.orders]}");
-        assertSays(node, "apply " + file + " --delete --yes", 1, WAY_OUT);
+        assertSays(node, "apply " + file + " --delete --yes", 1, UNPROTECT);
         assertSays(node, "doctor", 0, "The pattern shop[.].* protects 1 topic.");
         assertEquals(
             Map.of(ORDERS, 0L, REPARTITION, 1L),

@@ -113,7 +113,7 @@ final class AwkwardCluster implements AutoCloseable {
     prepare("backup run", backup().toString());
   }
 
-  static String liftingPattern() {
+  private static String liftingPattern() {
     return "\\Q" + FOR_SHELLS + FOR_TERMINALS + "\\E";
   }
 

@@ -206,17 +206,8 @@ class AwkwardNamesIT {
 
   @Test
   void refusalNamesTheCommandThatLiftsAProtection() throws Exception {
-    String lifting = AwkwardCluster.liftingPattern() + "|" + PROTECTED;
-
     assertPrints(
-        List.of(
-            "configs",
-            "set",
-            "broker",
-            "all",
-            "gofka.topic.policy.unprotected.pattern=" + lifting,
-            "--bootstrap",
-            cluster.bootstrap()),
+        List.of("topics", "unprotect", "--bootstrap", cluster.bootstrap(), PROTECTED),
         cluster.line("topics delete --yes", PROTECTED));
   }
 

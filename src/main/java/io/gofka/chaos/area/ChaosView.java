@@ -90,6 +90,7 @@ final class ChaosView implements View {
         .put("leads", leads.getOrDefault(node.id(), PartitionCount.NONE).own())
         .put("allowed", node.section(Abilities.SECTION).allowed())
         .put("processes", !Abilities.ownersOf(cluster, node.nodeId()).isEmpty())
+        .put("silent", MomentReader.isSilent(node))
         .put("lost", node.lost().map(NoReport::why).orElse(""));
   }
 }

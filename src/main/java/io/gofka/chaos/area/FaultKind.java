@@ -3,30 +3,31 @@ package io.gofka.chaos.area;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.gofka.chaos.fault.Fault;
 import io.gofka.common.Role;
+import io.gofka.dashboard.area.node.OnPurpose;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The faults that people can order. */
 enum FaultKind {
-  KILL("kill", "killed"),
-  PAUSE("pause", "paused"),
-  FENCE("fence", "fenced"),
-  CUT_LINK("cut-link", "cut off"),
-  SLOW_LINK("slow-link", "slowed"),
-  SLOW_DISK("slow-disk", "given a slow disk"),
-  FULL_DISK("full-disk", "given a full disk"),
-  HANG_DISK("hang-disk", "given a hung disk"),
-  LOSE_DISK("lose-disk", "left without its disk"),
-  DAMAGE_RECORD("damage-record", "given a damaged record"),
-  ELECTION("election", "asked to step down");
+  KILL("kill", "is killed"),
+  PAUSE("pause", "is paused"),
+  FENCE("fence", "is fenced"),
+  CUT_LINK("cut-link", "is cut off"),
+  SLOW_LINK("slow-link", "has a slow network"),
+  SLOW_DISK("slow-disk", "has a slow disk"),
+  FULL_DISK("full-disk", "has a full disk"),
+  HANG_DISK("hang-disk", "has a hung disk"),
+  LOSE_DISK("lose-disk", "has a wiped disk"),
+  DAMAGE_RECORD("damage-record", "has a damaged record"),
+  ELECTION("election", "is asked to step down");
 
   private final String word;
-  private final String done;
+  private final String predicate;
 
-  FaultKind(String word, String done) {
+  FaultKind(String word, String predicate) {
     this.word = word;
-    this.done = done;
+    this.predicate = predicate;
   }
 
   /** As in calls and reports. */
@@ -35,9 +36,14 @@ enum FaultKind {
     return word;
   }
 
-  /** What was done to the node, as in “Broker 2 is …”. */
+  /** Continues a sentence that begins with the node's name. */
+  String predicate() {
+    return predicate;
+  }
+
+  /** The node's state, such as “killed” or “hung disk”. */
   String done() {
-    return done;
+    return OnPurpose.stateOf(predicate);
   }
 
   boolean isLink() {

@@ -11,18 +11,30 @@ final class FaultWords {
 
   /** What is true while the fault runs, such as “Broker 2 is killed”. */
   static String now(SeenFault fault, Map<String, NodeState> nodes) {
-    return subject(fault, nodes, "is");
+    return fault.kind().isLink()
+        ? link(fault, nodes, "is")
+        : name(fault, nodes) + " " + fault.kind().predicate();
   }
 
   /** What has happened, such as “Broker 2 was killed”. */
   static String begun(SeenFault fault, Map<String, NodeState> nodes) {
-    if (fault.kind() == FaultKind.LOSE_DISK) {
-      return name(fault, nodes) + " lost all its files and was killed";
-    }
-    // The controller fences a broker only later, which is an event of its own.
-    return fault.kind() == FaultKind.FENCE && !fault.role().equals("controller")
-        ? name(fault, nodes) + " was made to stop sending heartbeats"
-        : subject(fault, nodes, "was");
+    String first = name(fault, nodes);
+    String disk = "The disk of " + NodeNames.of(nodes, fault.node());
+    return switch (fault.kind()) {
+      case KILL, PAUSE, ELECTION -> first + " was " + fault.kind().done();
+      // The controller fences a broker only later, which is an event of its own.
+      case FENCE ->
+          first
+              + (fault.role().equals("controller")
+                  ? " was fenced"
+                  : " was made to stop sending heartbeats");
+      case CUT_LINK, SLOW_LINK -> link(fault, nodes, "was");
+      case SLOW_DISK -> disk + " was slowed down";
+      case FULL_DISK -> disk + " was filled";
+      case HANG_DISK -> disk + " was made to hang";
+      case LOSE_DISK -> first + " lost all its files and was killed";
+      case DAMAGE_RECORD -> disk + " was damaged";
+    };
   }
 
   /** The same for a damaged record. */
@@ -38,16 +50,20 @@ final class FaultWords {
     String name = first.substring(0, 1).toLowerCase(Locale.ROOT) + first.substring(1);
     return switch (fault.kind()) {
       case KILL -> first + " starts again";
-      case PAUSE -> first + " goes on";
-      case FENCE -> first + " is heard again";
+      case PAUSE -> first + " resumes";
+      case FENCE ->
+          first
+              + (fault.role().equals("controller")
+                  ? " rejoins the quorum"
+                  : " sends heartbeats again");
       case CUT_LINK -> "The links of " + name + " work again";
-      case SLOW_LINK -> "The links of " + name + " are quick again";
-      case SLOW_DISK -> "The disk of " + name + " is quick again";
+      case SLOW_LINK -> "The links of " + name + " are fast again";
+      case SLOW_DISK -> "The disk of " + name + " is fast again";
       case FULL_DISK -> "The disk of " + name + " has room again";
       case HANG_DISK -> "The disk of " + name + " no longer hangs";
       case LOSE_DISK -> first + " starts with an empty disk, and copies its replicas again";
       case DAMAGE_RECORD -> first + " scrubs the topic";
-      case ELECTION -> "The controllers vote";
+      case ELECTION -> "The controllers elect a new leader";
     };
   }
 
@@ -68,31 +84,18 @@ final class FaultWords {
                 : ", " + order.seconds().getAsLong() + " s");
   }
 
-  private static String subject(SeenFault fault, Map<String, NodeState> nodes, String verb) {
-    String name = name(fault, nodes);
-    if (!fault.kind().isLink()) {
-      return name + " " + verb + " " + fault.kind().done();
-    }
-    String other = fault.other().map(node -> NodeNames.of(nodes, node)).orElse("all other nodes");
+  private static String link(SeenFault fault, Map<String, NodeState> nodes, String verb) {
+    String node = NodeNames.of(nodes, fault.node());
+    String other = fault.other().map(id -> NodeNames.of(nodes, id)).orElse("all other nodes");
     boolean cut = fault.kind() == FaultKind.CUT_LINK;
+    String done = " " + verb + (cut ? " blocked" : " delayed");
     return switch (fault.way().orElse("both")) {
-      case "in" -> cut ? name + " hears nothing from " + other : name + " hears late from " + other;
-      case "out" ->
-          cut
-              ? Words.capital(other)
-                  + " "
-                  + (fault.other().isEmpty() ? "hear" : "hears")
-                  + " nothing from "
-                  + NodeNames.of(nodes, fault.node())
-              : Words.capital(other)
-                  + " "
-                  + (fault.other().isEmpty() ? "hear" : "hears")
-                  + " late from "
-                  + NodeNames.of(nodes, fault.node());
+      case "in" -> "Traffic from " + other + " to " + node + done;
+      case "out" -> "Traffic from " + node + " to " + other + done;
       default ->
           cut
-              ? name + " " + verb + " cut off from " + other
-              : name + " " + verb + " slowly connected to " + other;
+              ? name(fault, nodes) + " " + verb + " cut off from " + other
+              : "Traffic between " + node + " and " + other + done;
     };
   }
 

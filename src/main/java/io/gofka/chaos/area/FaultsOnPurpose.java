@@ -36,7 +36,7 @@ public final class FaultsOnPurpose implements OnPurpose {
         .filter(fault -> fault.node().equals(node.nodeId()))
         .filter(fault -> fault.kind() != FaultKind.FENCE || fault.role().equals(word))
         .findFirst()
-        .map(fault -> fault.kind().done());
+        .map(fault -> fault.kind().predicate());
   }
 
   @Override

@@ -3,8 +3,10 @@ package io.gofka.chaos.area;
 import io.gofka.chaos.story.Moment;
 import io.gofka.chaos.story.Moment.Check;
 import io.gofka.chaos.story.Moment.Partitions;
+import io.gofka.common.Role;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NoReport;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.DemoClients.Group;
@@ -16,15 +18,13 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Takes moments for a story from the metadata and the reports of all nodes. The partitions are
@@ -52,11 +52,17 @@ final class MomentReader {
     double seconds = lastMs == 0 ? 0 : Math.max(0, nowMs - lastMs) / 1_000.0;
     lastMs = nowMs;
     OptionalDouble p99 = OptionalDouble.empty();
-    Optional<Check> check = Optional.empty();
+    Map<String, Check> checks = new HashMap<>();
+    List<String> silent = new ArrayList<>();
     double stored = 0;
     long acked = 0;
     int damaged = 0;
-    for (NodeState node : cluster.nodes().values()) {
+    Map<String, NodeState> nodes = cluster.nodes();
+    for (NodeState node : nodes.values()) {
+      checkOf(node).ifPresent(check -> checks.put(checkerOf(node), check));
+      if (isSilent(node)) {
+        silent.add(NodeNames.of(nodes, node.nodeId()));
+      }
       if (node.lost().isPresent()) {
         continue; // Its last report is no news.
       }
@@ -70,9 +76,6 @@ final class MomentReader {
       DemoClients clients = node.section(DemoClients.SECTION);
       if (clients.checker().isPresent()) {
         DemoClients.Check checker = clients.checker().get();
-        check =
-            Optional.of(
-                add(check, read(checkerOf(node), checker, clients.groupsById().values(), nowMs)));
         acked += newlyAcked(node.nodeId(), checker.acked());
         double latency = (double) checker.p99();
         if (latency > 0) {
@@ -80,11 +83,11 @@ final class MomentReader {
         }
       }
     }
-    if (acked > 0 || check.filter(known -> known.pendingMs() > 0).isPresent()) {
+    if (acked > 0 || checks.values().stream().anyMatch(check -> check.pendingMs() > 0)) {
       sendingUntilMs = nowMs + PAUSE_MS;
     }
     records += nowMs < sendingUntilMs ? acked : stored;
-    return new Moment(nowMs, partitions(), records, p99, check, damaged);
+    return new Moment(nowMs, partitions(), records, p99, checks, damaged, silent);
   }
 
   private long newlyAcked(String node, long acked) {
@@ -93,32 +96,35 @@ final class MomentReader {
   }
 
   /** A checker lives as long as the process of its node. */
-  private static Set<String> checkerOf(NodeState node) {
-    return node.find(ReportedProcess.SECTION)
-        .map(process -> Set.of(node.nodeId() + " " + process.startedAt()))
-        .orElse(Set.of());
+  private static String checkerOf(NodeState node) {
+    return node.nodeId() + " " + node.section(ReportedProcess.SECTION).startedAt();
   }
 
-  private static Check read(
-      Set<String> name, DemoClients.Check checker, Collection<Group> groups, long nowMs) {
-    int stuck = (int) groups.stream().filter(group -> group.state().equals("failing")).count();
-    return new Check(
-        checker.acked(), checker.lost(), nowMs - checker.behind(), checker.pending(), stuck, name);
-  }
-
-  private static Check add(Optional<Check> before, Check more) {
-    return before
+  /** A report says nothing about the records that were acknowledged after it was sent. */
+  private static Optional<Check> checkOf(NodeState node) {
+    if (node.lost().filter(lost -> lost.kind() == NoReport.Kind.GONE).isPresent()) {
+      return Optional.empty();
+    }
+    DemoClients clients = node.section(DemoClients.SECTION);
+    long stuck =
+        clients.groupsById().values().stream().filter(it -> it.state().equals("failing")).count();
+    return clients
+        .checker()
         .map(
-            one ->
+            checker ->
                 new Check(
-                    one.acked() + more.acked(),
-                    one.lost() + more.lost(),
-                    Math.min(one.sureUntilMs(), more.sureUntilMs()),
-                    Math.max(one.pendingMs(), more.pendingMs()),
-                    one.stuck() + more.stuck(),
-                    Stream.concat(one.checkers().stream(), more.checkers().stream())
-                        .collect(Collectors.toSet())))
-        .orElse(more);
+                    checker.acked(),
+                    checker.lost(),
+                    node.heardAtMs() - checker.behind(),
+                    checker.pending(),
+                    (int) stuck));
+  }
+
+  /** Whether a broker or controller should report, and doesn't. */
+  static boolean isSilent(NodeState node) {
+    return node.lost().isPresent()
+        && !node.isOfOldRelease()
+        && !node.roles().equals(Set.of(Role.VISUALIZER));
   }
 
   /**

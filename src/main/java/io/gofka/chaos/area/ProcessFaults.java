@@ -56,11 +56,8 @@ final class ProcessFaults {
         || (state == Processes.State.PAUSED && order.kind() == FaultKind.PAUSE)) {
       return Future.failedFuture(
           new Refused(
-              "%s was not %s: it is %s already. Undo that first."
-                  .formatted(
-                      node,
-                      order.kind().done(),
-                      state == Processes.State.ENDED ? "down" : "paused")));
+              "Nothing was broken: %s is %s already. Undo that first."
+                  .formatted(node, state == Processes.State.ENDED ? "down" : "paused")));
     }
     return takeOut(node, order.kind())
         .map(

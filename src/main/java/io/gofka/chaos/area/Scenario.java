@@ -21,7 +21,7 @@ enum Scenario {
   CONTROLLERS_LOST(
       "controllers-lost",
       "Lose most controllers",
-      "Takes the majority of the controllers away, for 10 s. Records go on; metadata can't"
+      "Takes the majority of the controllers away, for 10 s. Clients go on; metadata can't"
           + " change."),
   LEADER_ISOLATED(
       "leader-isolated",
@@ -34,7 +34,7 @@ enum Scenario {
   CONSUMER_CRASH(
       "consumer-crash",
       "A consumer crashes",
-      "One member of a group vanishes without a word. The others take over its partitions."),
+      "One member of a group stops sending heartbeats. The others take over its partitions."),
   SLOW_FOLLOWER(
       "slow-follower",
       "Slow follower",
@@ -46,7 +46,7 @@ enum Scenario {
   DISK_FULL(
       "disk-full",
       "Disk full",
-      "Fills the disk of the broker that leads most partitions, for 10 s. It goes on being read."),
+      "Fills the disk of the broker that leads most partitions, for 10 s. It still serves reads."),
   DISK_HUNG(
       "disk-hung",
       "Hang a disk",

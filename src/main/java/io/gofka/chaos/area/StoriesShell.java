@@ -155,7 +155,7 @@ final class StoriesShell {
               if (story.isPresent()) {
                 return Future.failedFuture(
                     new Refused(
-                        "Nothing was broken: another story is being written. Wait until the"
+                        "Nothing was broken: an earlier fault is still being followed. Wait until the"
                             + " cluster has recovered, or undo the faults."));
               }
               List<List<FaultOrder>> all = stepsOf(scenario, by);
@@ -204,7 +204,7 @@ final class StoriesShell {
                   1_000 * CRASH_SECONDS,
                   due -> {
                     endConsumer();
-                    told.onFaultEnded(id, "The silent consumer is gone for good", cluster.nowMs());
+                    told.onFaultEnded(id, "The silent consumer was closed", cluster.nowMs());
                   });
               return new JsonObject().put("story", told.id());
             });

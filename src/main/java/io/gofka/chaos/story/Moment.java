@@ -1,10 +1,9 @@
 package io.gofka.chaos.story;
 
 import io.gofka.metadata.image.PartitionCount;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 
 /**
  * What can be seen of the cluster at one moment.
@@ -13,16 +12,24 @@ import java.util.Set;
  * @param partitions how they are
  * @param records that were acknowledged or stored up to now, counted from any begin
  * @param p99 the slowest of a hundred produce requests, in milliseconds
- * @param check what the checker of the demo's producers knows; empty when none are running
+ * @param checks what each checker of the demo's producers has last reported, by its name. A checker
+ *     that has started again has another name
  * @param damagedReplicas in which the brokers know of damaged records
+ * @param silentNodes nodes that don't answer, such as {@code broker 3}
  */
 public record Moment(
     long atMs,
     Partitions partitions,
     double records,
     OptionalDouble p99,
-    Optional<Check> check,
-    int damagedReplicas) {
+    Map<String, Check> checks,
+    int damagedReplicas,
+    List<String> silentNodes) {
+  public Moment {
+    checks = Map.copyOf(checks);
+    silentNodes = List.copyOf(silentNodes);
+  }
+
   /**
    * The state of all partitions and brokers.
    *
@@ -73,12 +80,6 @@ public record Moment(
    *     it as lost; in milliseconds since 1970
    * @param pendingMs for how long the oldest record has been waiting for its acknowledgement
    * @param stuck consumer groups that can't read
-   * @param checkers whose figures these are. A checker that has started again has another name
    */
-  public record Check(
-      long acked, long lost, long sureUntilMs, long pendingMs, int stuck, Set<String> checkers) {
-    public Check {
-      checkers = Set.copyOf(checkers);
-    }
-  }
+  public record Check(long acked, long lost, long sureUntilMs, long pendingMs, int stuck) {}
 }

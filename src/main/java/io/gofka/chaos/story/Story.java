@@ -3,10 +3,8 @@ package io.gofka.chaos.story;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.metadata.image.PartitionCount;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,14 +20,14 @@ import java.util.TreeMap;
  *
  * <pre>
  * BROKEN     → RECOVERING   the last fault has ended
- * RECOVERING → CHECKING     all replicas have been in sync for a second, and the leaders are back
- *                           or have had a minute
+ * RECOVERING → CHECKING     all replicas have been in sync for a second, and the leaders and nodes
+ *                           are back or have had a minute
  * CHECKING   → OVER         it is known whether records were lost, or nobody can know
  * any        → BROKEN       another fault begins
  * RECOVERING → OVER         the cluster has not recovered in ten minutes
  * </pre>
  *
- * <p>Only when the checker has looked for every record that was acknowledged before the recovery
+ * <p>Only when every checker has looked for every record that was acknowledged before the recovery
  * does the story say that none was lost. Confined to one thread; all times are milliseconds since
  * 1970.
  */
@@ -58,11 +56,8 @@ public final class Story {
   static final long PATIENCE_MS = 600_000;
   static final long CHECK_MS = 60_000;
 
-  /** Leaders may stay away: by the controller's settings, or because their broker flaps. */
-  static final long LEADERS_MS = 60_000;
-
-  static final int MAX_LINES = 100;
-  private static final int NOT_TOLD = -1;
+  /** Leaders may stay away by the controller's settings, and nodes may stay down. */
+  static final long RETURN_MS = 60_000;
 
   /** Producers notice that an answer takes so long. */
   static final long WAITING_MS = 500;
@@ -88,33 +83,35 @@ public final class Story {
           ClusterEvent.Type.COPIES_IN_SYNC,
           ClusterEvent.Type.GROUP_CHANGED);
 
-  /**
-   * @param growsUntilMs until when its event may take in more partitions
-   */
-  private record Line(long atMs, String level, String text, long growsUntilMs) {}
-
   private record Fault(String text, long beginMs, OptionalLong endMs) {}
 
   private final String id;
   private final String title;
   private final long beginMs;
-  private final List<Line> lines = new ArrayList<>();
-  private final Map<Long, Integer> lineOfEvent = new HashMap<>();
+  private final Timeline timeline;
   private final Map<String, Fault> faults = new TreeMap<>();
-  private final Set<String> checkers = new HashSet<>();
+
+  /** The brokers of the faults that have begun before any fault has ended. */
+  private final Set<Integer> firstVictims = new HashSet<>();
+
   private final Curve curve = new Curve();
-  private final Figures figures;
+  private final CheckedRecords checked;
   private final AwaitedRepairs repairs = new AwaitedRepairs();
   private final Moment before;
-  private final Optional<Moment.Check> checkBefore;
+  private final double p99Before;
+  private double p99;
   private State state = State.BROKEN;
   private Outcome outcome = Outcome.BROKEN;
   private Moment latest;
-  private long calmSinceMs;
+
+  /** Since when no fault runs and all replicas are in sync. */
+  private Optional<Long> wholeSinceMs = Optional.empty();
+
+  private boolean wholeTold;
   private long checkingSinceMs;
   private Optional<Long> lost = Optional.empty();
-  private long leadersAwayMs;
-  private long waitingSinceMs;
+  private long unsettledAtMs;
+  private boolean producersWait;
   private boolean outageTold;
   private int stuck;
   private boolean moreToCome;
@@ -129,12 +126,12 @@ public final class Story {
     this.id = id;
     this.title = title;
     this.beginMs = beginMs;
-    this.calmSinceMs = beginMs;
-    this.figures = new Figures(beginMs, quiet);
+    this.timeline = new Timeline(beginMs);
     this.latest = quiet.get(quiet.size() - 1);
     this.before = latest;
-    this.checkBefore = latest.check();
-    checkBefore.ifPresent(check -> checkers.addAll(check.checkers()));
+    this.checked = new CheckedRecords(latest.checks());
+    double[] times = quiet.stream().flatMapToDouble(it -> it.p99().stream()).sorted().toArray();
+    this.p99Before = times.length == 0 ? 0 : times[times.length / 2];
     quiet.forEach(moment -> curve.add(moment.atMs(), moment.records()));
   }
 
@@ -156,9 +153,7 @@ public final class Story {
 
   /** Whether the cluster is whole again and no fault runs, so that the next one may begin. */
   public boolean isCalm(long nowMs) {
-    return state != State.BROKEN
-        && figures.fullMs().isPresent()
-        && nowMs - calmSinceMs >= STEADY_MS;
+    return wholeSinceMs.filter(sinceMs -> nowMs - sinceMs >= STEADY_MS).isPresent();
   }
 
   /** Whether more faults are to come, so that the story isn't over before. */
@@ -192,11 +187,15 @@ public final class Story {
 
   private void begin(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
     long atMs = faults.isEmpty() ? beginMs : orderedMs; // The story begins with the first one.
-    broker.ifPresent(figures::addVictim);
+    if (faults.values().stream().allMatch(fault -> fault.endMs.isEmpty())) {
+      broker.ifPresent(firstVictims::add);
+    }
     PartitionCount led =
         broker.isPresent() ? latest.partitions().ledBy(broker.getAsInt()) : PartitionCount.NONE;
     faults.put(faultId, new Fault(text, atMs, OptionalLong.empty()));
     state = State.BROKEN;
+    wholeSinceMs = Optional.empty();
+    wholeTold = false;
     outageTold = false;
     String origin = by.equals(Arguments.UNNAMED_CALLER) ? " from the dashboard" : ", by " + by;
     add(atMs, "fault", text + origin + "." + (led.all() == 0 ? "" : " It led " + led.text() + "."));
@@ -204,7 +203,7 @@ public final class Story {
 
   /** Whether only consumers were broken, and no replica or leader was affected meanwhile. */
   private boolean concernsOnlyConsumers() {
-    return !faults.isEmpty() && !nodeBroken && !figures.isNoticed();
+    return !faults.isEmpty() && !nodeBroken && timeline.noticedMs().isEmpty();
   }
 
   /**
@@ -221,7 +220,6 @@ public final class Story {
     add(atMs, "info", text + ".");
     if (!isBroken()) {
       state = State.RECOVERING;
-      calmSinceMs = atMs;
     }
   }
 
@@ -235,22 +233,8 @@ public final class Story {
       return;
     }
     repairs.onEvent(event);
-    String text = event.text().endsWith(".") ? event.text() : event.text() + ".";
-    boolean grows = event.about().containsKey("partitions");
-    Line line =
-        new Line(
-            event.atMs(),
-            event.level().name().toLowerCase(Locale.ROOT),
-            text,
-            grows ? Math.max(event.atMs(), latest.atMs()) + ClusterEvent.GROWS_MS : 0);
-    Integer index = lineOfEvent.get(event.number());
-    if (index == null) {
-      figures.onEvent(event);
-      dataLost |= event.type() == ClusterEvent.Type.DATA_LOST;
-      lineOfEvent.put(event.number(), add(line) ? lines.size() - 1 : NOT_TOLD);
-    } else if (index != NOT_TOLD && !lines.get(index).text.equals(text)) {
-      lines.set(index, line);
-    }
+    dataLost |= event.type() == ClusterEvent.Type.DATA_LOST;
+    timeline.onEvent(event, latest.atMs());
   }
 
   /** How the cluster is now; called several times a second. */
@@ -260,33 +244,52 @@ public final class Story {
     }
     latest = now;
     curve.add(now.atMs(), now.records());
-    figures.onMoment(now, isBroken() || repairs.arePending(now));
-    now.check().ifPresent(check -> checkers.addAll(check.checkers()));
-    now.check().ifPresent(check -> watchClients(check, now.atMs()));
-    if (figures.fullMs().isEmpty()) {
-      calmSinceMs = now.atMs();
-    }
-    if (state == State.CHECKING && figures.fullMs().isEmpty()) {
+    p99 = Math.max(p99, now.p99().orElse(0));
+    checked.onChecks(now.checks());
+    watchClients(now);
+    watchReplicas(now);
+    if (state == State.CHECKING && wholeSinceMs.isEmpty()) {
       state = State.RECOVERING;
     }
     if (state == State.RECOVERING) {
-      boolean awaitsLeaders = displaced().all() > 0 && now.atMs() - calmSinceMs < LEADERS_MS;
-      leadersAwayMs = awaitsLeaders ? now.atMs() : leadersAwayMs;
-      if (isCalm(now.atMs()) && !moreToCome && !awaitsLeaders) {
-        state = State.CHECKING;
-        checkingSinceMs = now.atMs();
-        tellMissingRepairs(now.atMs());
-        if (!concernsOnlyConsumers()) {
-          add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
-        }
-        tellLeadersThatStayAway(now.atMs());
-      } else if (!(awaitsLeaders && isCalm(now.atMs())) && now.atMs() - lastEndMs() > PATIENCE_MS) {
-        finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
-      }
+      awaitRecovery(now.atMs());
     }
     if (state == State.CHECKING) {
       check(now);
     }
+  }
+
+  private void watchReplicas(Moment now) {
+    if (state == State.BROKEN || repairs.arePending(now) || !now.partitions().isWhole()) {
+      wholeSinceMs = Optional.empty();
+      wholeTold = false;
+    } else if (wholeSinceMs.isEmpty()) {
+      wholeSinceMs = Optional.of(now.atMs());
+      unsettledAtMs = now.atMs();
+    } else if (!wholeTold && isCalm(now.atMs()) && !concernsOnlyConsumers()) {
+      wholeTold = true;
+      timeline.addInSync(wholeSinceMs.get());
+    }
+  }
+
+  private void awaitRecovery(long nowMs) {
+    if (!isCalm(nowMs)) {
+      if (nowMs - lastEndMs() > PATIENCE_MS) {
+        finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
+      }
+    } else if (isSomethingAway() && nowMs - wholeSinceMs.orElseThrow() < RETURN_MS) {
+      unsettledAtMs = nowMs;
+    } else if (!moreToCome) {
+      state = State.CHECKING;
+      checkingSinceMs = nowMs;
+      tellMissingRepairs(nowMs);
+      tellLeadersThatStayAway(nowMs);
+    }
+  }
+
+  /** Whether preferred leaders or nodes that were there before the fault have yet to return. */
+  private boolean isSomethingAway() {
+    return displaced().all() > 0 || !before.silentNodes().containsAll(latest.silentNodes());
   }
 
   private PartitionCount displaced() {
@@ -324,111 +327,78 @@ public final class Story {
         .orElse(beginMs);
   }
 
-  private void watchClients(Moment.Check check, long atMs) {
-    double limitMs = Math.max(WAITING_MS, UNUSUAL * figures.p99Before());
-    if (!outageTold && waitingSinceMs == 0 && check.pendingMs() >= limitMs) {
-      waitingSinceMs = atMs - check.pendingMs();
-      add(atMs, "warn", "Producers get no answer for some records and try again.");
-    } else if (waitingSinceMs > 0 && check.pendingMs() < limitMs) {
-      add(
-          atMs,
-          "ok",
-          "All producers get answers again, after " + seconds(atMs - waitingSinceMs) + ".");
-      waitingSinceMs = 0;
-      outageTold = true; // One for each fault; what follows are the aftermaths.
+  private void watchClients(Moment now) {
+    Collection<Moment.Check> checks = now.checks().values();
+    long pendingMs = checks.stream().mapToLong(Moment.Check::pendingMs).max().orElse(0);
+    boolean isLate = pendingMs >= Math.max(WAITING_MS, UNUSUAL * p99Before);
+    if (isLate && !producersWait && !outageTold) {
+      producersWait = true;
+      add(now.atMs(), "warn", "Producers wait for the acknowledgement of some records.");
+    } else if (!isLate && producersWait && !checked.hasACheckerStopped()) {
+      producersWait = false;
+      outageTold = true; // Once for each fault.
+      add(now.atMs(), "ok", "All producers get acknowledgements again.");
     }
-    if (check.stuck() > 0 && stuck == 0) {
-      add(atMs, "warn", counted(check.stuck(), "consumer group") + " can't read everything.");
-    } else if (check.stuck() == 0 && stuck > 0) {
-      add(atMs, "ok", "All consumer groups read again.");
+    int stuckNow = checks.stream().mapToInt(Moment.Check::stuck).sum();
+    if (stuckNow > 0 && stuck == 0) {
+      add(now.atMs(), "warn", counted(stuckNow, "consumer group") + " can't read everything.");
+    } else if (stuckNow == 0 && stuck > 0 && !checked.hasACheckerStopped()) {
+      add(now.atMs(), "ok", "All consumer groups read again.");
     }
-    stuck = check.stuck();
+    stuck = stuckNow;
   }
 
-  /** Every record that was acknowledged before the cluster was calm must have been looked for. */
+  /**
+   * Every record that was acknowledged before the cluster had settled must have been looked for.
+   */
   private void check(Moment now) {
-    long acked =
-        now.check().map(Moment.Check::acked).orElse(0L)
-            - checkBefore.map(Moment.Check::acked).orElse(0L);
-    if (now.check().isEmpty() || acked <= 0) {
-      finish(Outcome.UNCHECKED, "info", whyUnchecked(now));
-    } else if (now.check().get().sureUntilMs() > Math.max(calmSinceMs, leadersAwayMs)) {
-      long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
-      boolean isIncomplete = missing <= 0 && lacksAChecker(now);
-      lost = missing < 0 || isIncomplete ? Optional.empty() : Optional.of(missing);
-      if (isIncomplete) {
-        finish(Outcome.UNCHECKED, "info", whyUnchecked(now));
-      } else if (missing < 0) {
-        finish(
-            Outcome.UNCHECKED,
-            "info",
-            "Records that were lost earlier have come back; others may be lost in their place.");
-      } else if (missing == 0) {
-        finish(
-            Outcome.RECOVERED,
-            "ok",
-            "The demo's producers lost no acknowledged record. Only the producers that the page"
-                + " Flow controls are checked.");
-      } else {
-        finish(
-            Outcome.LOST,
-            "bad",
-            counted(missing, "record")
-                + " of "
-                + count(acked)
-                + " acknowledged ones "
-                + (missing == 1 ? "is" : "are")
-                + " lost.");
-      }
-    } else if (now.atMs() - checkingSinceMs > CHECK_MS) {
+    boolean isChecked = checked.areCheckedUntil(unsettledAtMs);
+    if (!isChecked && now.atMs() - checkingSinceMs <= CHECK_MS) {
+      return;
+    }
+    long missing = checked.lost();
+    if (missing > 0) {
+      lost = Optional.of(missing);
+      String atLeast = isChecked && !checked.hasACheckerStopped() ? "" : "At least ";
+      String verb = missing == 1 ? " is" : " are";
       finish(
-          Outcome.UNCHECKED,
-          "warn",
-          "It is not known whether records were lost: the checker could not read them in a"
-              + " minute.");
+          Outcome.LOST, "bad", atLeast + counted(missing, "acknowledged record") + verb + " lost.");
+    } else if (checked.hasACheckerStopped()) {
+      finishUnchecked("warn", "a node that checked them has stopped");
+    } else if (!isChecked) {
+      finishUnchecked("warn", "they could not be read back within a minute");
+    } else if (checked.haveLostRecordsReturned()) {
+      finishUnchecked(
+          "info", "records that were lost earlier have returned, which hides new losses");
+    } else if (checked.acked() <= 0) {
+      finishUnchecked("info", "only the producers that are started on the page Flow are checked");
+    } else {
+      lost = Optional.of(0L);
+      finish(
+          Outcome.RECOVERED,
+          "ok",
+          "The demo's producers lost no acknowledged record. Only the producers that the page"
+              + " Flow controls are checked.");
     }
   }
 
-  /** Nobody looks for the records of a checker that has ended, or has started again. */
-  private boolean lacksAChecker(Moment now) {
-    return !now.check().map(Moment.Check::checkers).orElse(Set.of()).containsAll(checkers);
-  }
-
-  private String whyUnchecked(Moment now) {
-    if (lacksAChecker(now)) {
-      return "Lost records were not counted: the checker was stopped meanwhile.";
-    }
-    return (now.records() > before.records()
-            ? "Records arrived, but lost ones were not counted"
-            : "Lost records were not counted")
-        + ": the checker follows only the producers that are started on the page Flow.";
+  private void finishUnchecked(String level, String why) {
+    finish(Outcome.UNCHECKED, level, "It is not known whether records were lost: " + why + ".");
   }
 
   private void finish(Outcome found, String level, String text) {
     outcome = dataLost && found != Outcome.BROKEN ? Outcome.LOST : found;
     state = State.OVER;
-    add(latest.atMs(), level, text);
+    timeline.addLast(latest.atMs(), level, text);
   }
 
   private void add(long atMs, String level, String text) {
-    add(new Line(atMs, level, text, 0));
-  }
-
-  private boolean add(Line line) {
-    boolean repeats = !lines.isEmpty() && lines.get(lines.size() - 1).text.equals(line.text);
-    return !repeats && (lines.size() < MAX_LINES || state == State.OVER) && lines.add(line);
+    timeline.add(atMs, level, text);
   }
 
   // ---- The page and the command line show this.
 
   public StoryReport report() {
-    Map<Integer, StoryReport.Line> told = new TreeMap<>();
-    for (Line line : lines.stream().sorted(Comparator.comparingLong(Line::atMs)).toList()) {
-      long afterMs = Math.max(0, line.atMs - beginMs);
-      Optional<Boolean> growing =
-          !isOver() && latest.atMs() < line.growsUntilMs ? Optional.of(true) : Optional.empty();
-      told.put(told.size() + 1, new StoryReport.Line(afterMs, line.level, line.text, growing));
-    }
     return new StoryReport(
         title,
         beginMs,
@@ -436,11 +406,24 @@ public final class Story {
         isOver() ? outcome.name().toLowerCase(Locale.ROOT) : "",
         said(),
         rest(),
-        told,
-        Optional.of(
-            concernsOnlyConsumers() ? figures.reportWithoutTimes(lost) : figures.report(lost)),
+        timeline.report(isOver() ? Long.MAX_VALUE : latest.atMs()),
+        Optional.of(figures()),
         faults.values().stream().map(this::span).toList(),
         Optional.of(curve.report(beginMs)));
+  }
+
+  private StoryReport.Recovery figures() {
+    return new StoryReport.Recovery(
+        rounded(p99),
+        rounded(p99Before),
+        timeline.noticedMs(),
+        timeline.leadersMs(firstVictims),
+        wholeTold ? timeline.inSyncMs() : Optional.empty(),
+        lost);
+  }
+
+  private static double rounded(double ms) {
+    return Math.round(ms * 10) / 10.0;
   }
 
   private List<Long> span(Fault fault) {
@@ -461,7 +444,7 @@ public final class Story {
                   .orElse("Something is about to be broken")
               + ", on purpose.";
       case RECOVERING ->
-          concernsOnlyConsumers() ? whole + "." : "The fault is over; the cluster recovers.";
+          concernsOnlyConsumers() ? whole + "." : "The fault is over; the cluster is recovering.";
       case CHECKING -> whole + ".";
       case OVER ->
           switch (outcome) {
@@ -477,9 +460,17 @@ public final class Story {
     if (concernsOnlyConsumers()) {
       return "The fault is over";
     }
+    if (!latest.silentNodes().isEmpty()) {
+      return "All replicas are in sync, with no answer from " + silentNodes();
+    }
     return displaced().all() > 0
         ? "All replicas are in sync, without the preferred leaders"
         : "The cluster recovered";
+  }
+
+  private String silentNodes() {
+    List<String> names = latest.silentNodes();
+    return names.size() > 2 ? counted(names.size(), "node") : String.join(" and ", names);
   }
 
   private String loss() {
@@ -497,19 +488,29 @@ public final class Story {
       return "No node was broken.";
     }
     return switch (state) {
-      case BROKEN -> "The cluster writes down how it copes.";
-      case RECOVERING ->
-          figures.fullMs().isPresent() && displaced().all() > 0
-              ? "All replicas are in sync; the leaders have yet to return."
-              : "Replicas catch up with what they have missed.";
-      case CHECKING -> "Each acknowledged record is looked for.";
+      case BROKEN -> "The timeline shows how the cluster reacts.";
+      case RECOVERING -> awaited();
+      case CHECKING -> "The acknowledged records are being read back.";
       case OVER ->
           outcome == Outcome.UNCHECKED
-              ? "Lost records were not counted."
-              : figures.leadersMs().isPresent()
-                  ? "New leaders were there after " + seconds(figures.leadersMs().get()) + "."
-                  : "No leader moved.";
+              ? "It is not known whether records were lost."
+              : timeline
+                  .leadersMs(firstVictims)
+                  .map(ms -> "New leaders were elected after " + seconds(ms) + ".")
+                  .orElse("No leader moved.");
     };
+  }
+
+  private String awaited() {
+    if (wholeSinceMs.isEmpty()) {
+      return "Replicas catch up with what they have missed.";
+    }
+    if (!latest.silentNodes().isEmpty()) {
+      return "All replicas are in sync; there is no answer from " + silentNodes() + " yet.";
+    }
+    return displaced().all() > 0
+        ? "All replicas are in sync; the preferred leaders have yet to return."
+        : "All replicas are in sync.";
   }
 
   private static String seconds(long ms) {

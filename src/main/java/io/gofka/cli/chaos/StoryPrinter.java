@@ -47,7 +47,7 @@ final class StoryPrinter {
     figure(
         "Records lost", figures.containsKey("lost") ? figures.getLong("lost").toString() : UNKNOWN);
     figure(
-        "p99 meanwhile",
+        "Worst produce p99",
         String.format(
             Locale.ROOT,
             "%.0f ms, before %.0f ms",

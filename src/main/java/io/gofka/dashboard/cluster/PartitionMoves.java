@@ -25,13 +25,15 @@ final class PartitionMoves {
   /** The partitions of one event. */
   private static final class Movement {
     private final long number;
+    private final long firstMs;
     private final SortedSet<Integer> to = new TreeSet<>();
     private TopicPartition first;
     private PartitionCount partitions = PartitionCount.NONE;
     private long lastMs;
 
-    Movement(long number) {
+    Movement(long number, long firstMs) {
       this.number = number;
+      this.firstMs = firstMs;
     }
   }
 
@@ -93,7 +95,8 @@ final class PartitionMoves {
     Movement movement =
         open.computeIfAbsent(
             kind,
-            same -> new Movement(log.add(atMs, kind.type(), Level.INFO, "", new JsonObject())));
+            same ->
+                new Movement(log.add(atMs, kind.type(), Level.INFO, "", new JsonObject()), atMs));
     if (movement.partitions.all() == 0) {
       movement.first = name;
     }
@@ -109,6 +112,9 @@ final class PartitionMoves {
     JsonObject about = new JsonObject().put("partitions", movement.partitions.all());
     if (movement.partitions.internal() > 0) {
       about.put("internal", movement.partitions.internal());
+    }
+    if (movement.lastMs > movement.firstMs) {
+      about.put("lastAt", movement.lastMs);
     }
     if (kind.broker() != PartitionImage.NO_LEADER) {
       about.put("broker", kind.broker());

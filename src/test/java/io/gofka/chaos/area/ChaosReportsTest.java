@@ -59,7 +59,7 @@ class ChaosReportsTest {
                 "text": "Broker 2 is killed", "done": "killed", "left": 5.0},
           "b": {"kind": "cut-link", "node": "broker-1", "role": "broker", "since": 7, "by": "Ann",
                 "way": "in", "other": "broker-2",
-                "text": "Broker 1 hears nothing from broker 2", "done": "cut off"}}}""",
+                "text": "Traffic from broker 2 to broker 1 is blocked", "done": "cut off"}}}""",
         new FaultsView(cluster).show());
   }
 
@@ -86,9 +86,9 @@ class ChaosReportsTest {
         {"allowed": true,
          "nodes": {
            "broker-1": {"id": 1, "name": "Broker 1", "role": "broker", "controller": false,
-                        "active": false, "leads": 3, "allowed": true, "processes": false, "lost": ""},
+                        "active": false, "leads": 3, "allowed": true, "processes": false, "silent": false, "lost": ""},
            "broker-2": {"id": 2, "name": "Broker 2", "role": "broker", "controller": false,
-                        "active": false, "leads": 0, "allowed": false, "processes": true, "lost": ""}},
+                        "active": false, "leads": 0, "allowed": false, "processes": true, "silent": false, "lost": ""}},
          "earlier": {
            "new": {"title": "Kill, broker 1, 10 s", "at": 990000, "outcome": "recovered",
                    "said": "The cluster recovered."},

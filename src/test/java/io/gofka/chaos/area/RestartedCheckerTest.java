@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.chaos.story.Moment;
 import io.gofka.chaos.story.Story;
 import io.gofka.common.Role;
+import io.gofka.dashboard.cluster.NoReport;
+import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.ReportedProcess;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +25,16 @@ import org.junit.jupiter.api.Test;
 class RestartedCheckerTest {
   private final TestCluster cluster = new TestCluster();
   private final MomentReader reader = new MomentReader(cluster);
-  private final Story story = begin();
+  private final Set<String> silent = new HashSet<>();
+  private Story story = begin();
 
   private Story begin() {
     report("a", 1, 100, 0);
     report("b", 1, 100, 0);
+    return kill();
+  }
+
+  private Story kill() {
     Story begun = new Story("s", "kill", cluster.nowMs, List.of(moment()));
     begun.onFault("f", "Broker 2 was killed", OptionalInt.empty(), "you", cluster.nowMs);
     return begun;
@@ -52,9 +60,22 @@ class RestartedCheckerTest {
   /** What the checkers report, in a cluster that is whole. */
   private Moment moment() {
     cluster.nowMs += 250;
+    cluster.nodes.replaceAll(
+        (name, node) -> silent.contains(name) ? node : with(node, cluster.nowMs, Optional.empty()));
     Moment read = reader.read();
     var whole = new Moment.Partitions(0, 0, 0, true, Map.of(), Map.of());
-    return new Moment(read.atMs(), whole, read.records(), read.p99(), read.check(), 0);
+    return new Moment(read.atMs(), whole, read.records(), read.p99(), read.checks(), 0, List.of());
+  }
+
+  private static NodeState with(NodeState node, long heardAtMs, Optional<NoReport> lost) {
+    return new NodeState(
+        node.nodeId(), node.id(), node.roles(), node.address(), heardAtMs, lost, node.report());
+  }
+
+  private void lose(String name, NoReport.Kind kind) {
+    silent.add(name);
+    NodeState node = cluster.nodes.get(name);
+    cluster.nodes.put(name, with(node, node.heardAtMs(), Optional.of(new NoReport(kind, "lost"))));
   }
 
   private Story.Outcome outcome() {
@@ -69,7 +90,7 @@ class RestartedCheckerTest {
   void restartedCheckerProvesNothingAlthoughItHasCountedMoreThanBefore() {
     report("b", 2, 500, 0);
     assertEquals(Story.Outcome.UNCHECKED, outcome());
-    assertTrue(story.report().toString().contains("the checker was stopped meanwhile"));
+    assertTrue(story.report().toString().contains("a node that checked them has stopped"));
   }
 
   @Test
@@ -85,6 +106,46 @@ class RestartedCheckerTest {
     story.onMoment(moment());
     report("b", 1, 500, 0);
     assertEquals(Story.Outcome.RECOVERED, outcome());
+  }
+
+  @Test
+  void oldReportProvesNothingAboutLaterRecords() {
+    report("b", 1, 500, 0);
+    silent.add("b");
+    assertEquals(Story.Outcome.UNCHECKED, outcome());
+  }
+
+  @Test
+  void checkerThatIsSilentFromBeforeTheFaultIsMissed() {
+    lose("b", NoReport.Kind.LATE);
+    story = kill();
+    report("a", 1, 500, 0);
+    assertEquals(Story.Outcome.UNCHECKED, outcome());
+  }
+
+  @Test
+  void checkerThatEndedBeforeTheFaultIsNotMissed() {
+    lose("b", NoReport.Kind.GONE);
+    story = kill();
+    report("a", 1, 500, 0);
+    assertEquals(Story.Outcome.RECOVERED, outcome());
+  }
+
+  @Test
+  void lossStaysWhenItsCheckerEnds() {
+    report("b", 1, 500, 3);
+    story.onMoment(moment());
+    lose("b", NoReport.Kind.GONE);
+    assertEquals(Story.Outcome.LOST, outcome());
+  }
+
+  @Test
+  void recordsThatReturnToOneCheckerHideNoLossOfAnother() {
+    report("b", 1, 100, 3);
+    story = kill();
+    report("a", 1, 500, 3);
+    report("b", 1, 500, 0);
+    assertEquals(Story.Outcome.LOST, outcome());
   }
 
   @Test

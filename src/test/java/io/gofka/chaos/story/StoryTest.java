@@ -31,6 +31,7 @@ class StoryTest {
   private static final Partitions IN_SYNC = withoutBroker2(0, 0);
 
   private Partitions partitions = WHOLE;
+  private List<String> silentNodes = List.of();
   private boolean checked = true;
   private long lost;
   private int damagedReplicas;
@@ -59,10 +60,10 @@ class StoryTest {
         records,
         OptionalDouble.of(p99),
         checked
-            ? Optional.of(
-                new Check((long) records, lost, nowMs - lagMs, pendingMs, 0, Set.of("checker")))
-            : Optional.empty(),
-        damagedReplicas);
+            ? Map.of("checker", new Check((long) records, lost, nowMs - lagMs, pendingMs, 0))
+            : Map.of(),
+        damagedReplicas,
+        silentNodes);
   }
 
   private void passUntil(double second) {
@@ -120,24 +121,111 @@ class StoryTest {
     assertEquals(
         List.of(
             "0.0 Broker 2 was killed, by you. It led 8 partitions and 17 internal ones.",
-            "0.7 Producers get no answer for some records and try again.",
+            "0.7 Producers wait for the acknowledgement of some records.",
             "1.0 Controller 101 fenced broker 2.",
             "1.0 Brokers 1 and 3 lead 4 more partitions each.",
-            "1.7 All producers get answers again, after 1.6 s.",
+            "1.7 All producers get acknowledgements again.",
             "10.0 Broker 2 starts again.",
-            "14.0 Every partition has a leader and all its replicas in sync.",
-            "14.0 The demo's producers lost no acknowledged record. Only the producers that the page"
+            "13.2 Every partition has a leader and all its replicas in sync.",
+            "14.2 The demo's producers lost no acknowledged record. Only the producers that the page"
                 + " Flow controls are checked."),
         lines());
     JsonObject figures = json().getJsonObject("figures");
     assertEquals(1_000, figures.getLong("noticed"));
-    assertEquals(1_250, figures.getLong("leaders"));
+    assertEquals(1_000, figures.getLong("leaders"));
     assertEquals(13_250, figures.getLong("full"));
     assertEquals(0, figures.getLong("lost"));
     assertEquals(212, figures.getDouble("p99"));
     assertEquals(4, figures.getDouble("p99Before"));
     assertEquals(Story.Outcome.RECOVERED, story.outcome());
     assertEquals("The cluster recovered. No checked record was lost.", json().getString("said"));
+  }
+
+  private void leadersMoved(long number, long atMs, String text, JsonObject about) {
+    story.onEvent(
+        new ClusterEvent(number, atMs, ClusterEvent.Type.LEADERS_MOVED, Level.OK, text, about));
+  }
+
+  @Test
+  void figuresAreTheTimesOfLinesHoweverLateTheClusterIsLookedAt() {
+    kill();
+    nowMs = BEGIN + 2_750;
+    leadersMoved(1, BEGIN + 1_200, "Moved", JsonObject.of("broker", 2, "partitions", 25));
+    partitions = LED_BY_OTHERS;
+    passUntil(5);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    partitions = IN_SYNC;
+    passUntil(20);
+    leadersMoved(2, nowMs, "Moved back", JsonObject.of("broker", 1, "partitions", 25));
+    partitions = WHOLE;
+    passUntil(25);
+
+    StoryReport report = story.report();
+    StoryReport.Recovery figures = report.figures().orElseThrow();
+    assertEquals("1.2 Moved.", lines().get(1));
+    assertEquals(Optional.of(1_200L), figures.noticed());
+    assertEquals(Optional.of(1_200L), figures.leaders());
+    assertEquals("New leaders were elected after 1.2 s.", report.rest());
+    assertTrue(lines().get(3).endsWith("all its replicas in sync."), lines()::toString);
+    assertEquals(Optional.of(report.lines().get(4).at()), figures.full());
+  }
+
+  @Test
+  void leadersThatMoveInStepsCountFromTheLastStep() {
+    kill();
+    leadersMoved(1, BEGIN + 1_200, "5 moved", JsonObject.of("broker", 2, "partitions", 5));
+    JsonObject all = JsonObject.of("broker", 2, "partitions", 25, "lastAt", BEGIN + 3_000);
+    leadersMoved(1, BEGIN + 1_200, "25 moved", all);
+
+    assertEquals(List.of("3.0 25 moved."), lines().subList(1, lines().size()));
+    assertEquals(Optional.of(3_000L), story.report().figures().orElseThrow().leaders());
+  }
+
+  @Test
+  void waitThatBeganBeforeTheFaultGetsNoDurationBeyondTheStory() {
+    kill();
+    pendingMs = 750;
+    passUntil(4.75);
+    pendingMs = 0;
+    passUntil(5);
+
+    assertEquals("5.0 All producers get acknowledgements again.", lines().get(2));
+  }
+
+  @Test
+  void clusterHasRecoveredOnlyWhenEveryNodeAnswers() {
+    silentNodes = List.of("broker 3");
+    playKill(30);
+    assertEquals("recovering", story.report().state());
+    assertEquals(
+        "All replicas are in sync; there is no answer from broker 3 yet.", story.report().rest());
+
+    silentNodes = List.of();
+    passUntil(32);
+    assertEquals("The cluster recovered. No checked record was lost.", story.report().said());
+  }
+
+  @Test
+  void nodeThatStaysSilentIsNamedAndTheStoryEnds() {
+    silentNodes = List.of("controller 101");
+    playKill(80);
+
+    assertEquals(
+        "All replicas are in sync, with no answer from controller 101. No checked record was lost.",
+        story.report().said());
+  }
+
+  @Test
+  void fullTimelineStillHasTheLineOfItsLastFigure() {
+    kill();
+    for (int i = 0; i < 2 * Timeline.MAX_LINES; i++) {
+      event(ClusterEvent.Type.GROUP_CHANGED, Level.INFO, "Group " + i);
+    }
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    passUntil(5);
+
+    assertEquals(Timeline.MAX_LINES + 2, lines().size());
+    assertEquals(Optional.of(250L), story.report().figures().orElseThrow().full());
   }
 
   @Test
@@ -152,7 +240,7 @@ class StoryTest {
             """
             {"title": "kill, broker 2, 10 s", "at": 1000000, "state": "broken", "outcome": "",
              "said": "Broker 3 was killed, on purpose.",
-             "rest": "The cluster writes down how it copes.",
+             "rest": "The timeline shows how the cluster reacts.",
              "lines": {
                "1": {"at": 0, "level": "fault",
                      "text": "Broker 2 was killed, by you. It led 8 partitions and 17 internal ones."},
@@ -204,7 +292,7 @@ class StoryTest {
     story.onFaultEnded("f", "Broker 2 starts again", nowMs);
     partitions = WHOLE;
     passUntil(20);
-    assertEquals("New leaders were there after 0.5 s.", json().getString("rest"));
+    assertEquals("New leaders were elected after 0.5 s.", json().getString("rest"));
     assertEquals(500, json().getJsonObject("figures").getLong("leaders"));
   }
 
@@ -275,7 +363,10 @@ class StoryTest {
       nowMs += 250;
       outside.onMoment(moment());
     }
-    assertTrue(outside.report().lines().get(4).text().startsWith("Records arrived, but"));
+    assertEquals(
+        "It is not known whether records were lost: only the producers that are started on the"
+            + " page Flow are checked.",
+        outside.report().lines().get(4).text());
   }
 
   @Test
@@ -283,7 +374,7 @@ class StoryTest {
     playKill(13);
     partitions = IN_SYNC;
     passUntil(30);
-    assertEquals("The fault is over; the cluster recovers.", json().getString("said"));
+    assertEquals("The fault is over; the cluster is recovering.", json().getString("said"));
     partitions = WHOLE;
     passUntil(31);
     assertEquals("The cluster recovered. No checked record was lost.", json().getString("said"));

@@ -119,6 +119,7 @@ class ClusterMemoryTest {
         told());
     assertEquals(Level.OK, memory.events().get(1).level());
     assertEquals(START_MS + 2, memory.events().get(1).atMs());
+    assertEquals(START_MS + 7, memory.events().get(1).about().getLong("lastAt"));
   }
 
   @Test

@@ -49,7 +49,7 @@ public record NodeCondition(
   }
 
   /**
-   * @param onPurpose what has been done to it on purpose, such as {@code killed}
+   * @param onPurpose what has been done to it on purpose, such as {@code is killed}
    * @param behind copies on this broker that aren't in sync
    */
   public static NodeCondition ofBroker(
@@ -77,7 +77,7 @@ public record NodeCondition(
   }
 
   /**
-   * @param onPurpose what has been done to it on purpose, such as {@code killed}
+   * @param onPurpose what has been done to it on purpose, such as {@code is killed}
    * @param answeredMs how many milliseconds ago it answered the leading controller, if known
    */
   public static NodeCondition ofController(
@@ -94,8 +94,8 @@ public record NodeCondition(
                         : UP);
   }
 
-  private static NodeCondition broken(String done) {
-    return new NodeCondition(Level.FAULT, done, "is " + done);
+  private static NodeCondition broken(String predicate) {
+    return new NodeCondition(Level.FAULT, OnPurpose.stateOf(predicate), predicate);
   }
 
   private static Optional<NodeCondition> silence(

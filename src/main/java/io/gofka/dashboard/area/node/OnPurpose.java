@@ -20,7 +20,15 @@ public interface OnPurpose {
         }
       };
 
-  /** Such as {@code killed}; empty for a node that nobody has touched. */
+  /** The state in a predicate: {@code killed} for {@code is killed}. */
+  static String stateOf(String predicate) {
+    return predicate.replaceFirst("^(is|has a) ", "");
+  }
+
+  /**
+   * A predicate, such as {@code is killed} or {@code has a hung disk}; empty for a node that nobody
+   * has touched.
+   */
   Optional<String> of(NodeState node, Role role);
 
   /** Whether somebody who reports owns the process of a node, and can kill and pause it. */

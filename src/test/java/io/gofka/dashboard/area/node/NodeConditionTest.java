@@ -76,7 +76,8 @@ class NodeConditionTest {
   @Test
   void whatWasDoneOnPurposeCountsMost() {
     NodeCondition killed =
-        NodeCondition.ofBroker(node(14_000), image(true, false), Optional.of("killed"), 0, NOW_MS);
+        NodeCondition.ofBroker(
+            node(14_000), image(true, false), Optional.of("is killed"), 0, NOW_MS);
     assertEquals(Level.FAULT, killed.level());
     assertEquals(Optional.of("is killed"), killed.trouble());
   }

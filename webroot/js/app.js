@@ -1,5 +1,6 @@
 // Shows the page that the address names. Each page is a module in pages/, loaded when it is needed.
 import { here, target, url } from './address.js';
+import './headline.js';
 import { drawRail } from './shell.js';
 import { events } from './feed.js';
 import { health, loading, note, sentences, toast } from './parts.js';

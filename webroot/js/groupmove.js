@@ -7,20 +7,20 @@ import { note, sentences, toast } from './parts.js';
 import { rights } from './rights.js';
 import { withQuery } from './topic.js';
 
-const places = [['end', 'To the end'], ['back', '10 min back'], ['start', 'To the start']];
+const places = [['start', 'Earliest'], ['back', '10 min ago'], ['end', 'Latest']];
 const BACK_MS = 600_000;
 
 /** What a move would do, from the answer to `group.plan`: `[what, rest]`. */
 export function effect(group, plan) {
   const { again, skipped, reads, arrive = 0 } = plan;
-  if (!again && !skipped) return [`${group} would stay where it is.`, ''];
+  if (!again && !skipped) return [`${group} would keep its offsets.`, ''];
   if (again && skipped) return [`${group} would read ${recordsIn(again)} again and skip up to ${short(skipped)}.`, ''];
-  if (skipped) return [`${group} would skip ${recordsIn(skipped)}.`, 'It would never read them, unless you move it back.'];
-  return [`${group} would read ${recordsIn(again)} again.`, reads ? `At ${count(reads)} a second that takes ${span(again / reads)}.` : arrive ? `At ${count(arrive)} a second, as many as arrive, that takes ${span(again / arrive)}.` : ''];
+  if (skipped) return [`${group} would skip ${recordsIn(skipped)}.`, ''];
+  return [`${group} would read ${recordsIn(again)} again.`, reads ? `At ${count(reads)} records a second, that takes ${span(again / reads)}.` : arrive ? `At the producers’ ${count(arrive)} records a second, that takes ${span(again / arrive)}.` : ''];
 }
 
 /** Why a group with members can't be moved, and what to do. */
-export const busy = members => (members ? `Stop its ${members === 1 ? 'member' : `${count(members)} members`} first: ${members === 1 ? 'it' : 'they'} would go on where ${members === 1 ? 'it is' : 'they are'}.` : '');
+export const busy = members => (members ? `Stop its ${members === 1 ? 'member' : `${count(members)} members`} first: this needs an empty group.` : '');
 
 /** The panel. `draw` draws the page again. */
 export class GroupMove {
@@ -99,16 +99,16 @@ export class GroupMove {
     const { group, members, records, reads } = this.#state;
     const plan = this.#to === 'end' && records !== undefined ? { again: 0, skipped: records, reads } : this.#plan;
     const [what, rest] = plan ? effect(brief(group), plan) : ['…', ''];
-    return html`<section class="panel"><header><h2>Move the group</h2>${this.#state.topics.length > 1 ? html`<span class="quiet small">in all ${count(this.#state.topics.length)} topics</span>` : nothing}</header><div class="pad reset">
-      <span class="seg fill" role="group" aria-label="Where to">${places.map(([to, text]) => html`<button type="button" aria-pressed=${to === this.#to} @click=${() => this.#choosePlace(to)}>${text}</button>`)}</span>
-      <div class="say ${this.#refused ? 'bad' : ''}" aria-live="polite">${this.#refused ? html`<b>${sentences(this.#refused)[0]}</b><br><span class="quiet">${sentences(this.#refused)[1]}</span>` : html`<b>${what}</b><br><span class="quiet">${rest} ${busy(members)}</span>`}</div>
+    return html`<section class="panel"><header><h2>Reset offsets</h2>${this.#state.topics.length > 1 ? html`<span class="quiet small">in all ${count(this.#state.topics.length)} topics</span>` : nothing}</header><div class="pad reset">
+      <span class="seg fill" role="group" aria-label="Reset to">${places.map(([to, text]) => html`<button type="button" aria-pressed=${to === this.#to} @click=${() => this.#choosePlace(to)}>${text}</button>`)}</span>
+      <div class="say window ${this.#refused ? 'bad' : ''}" tabindex="0" aria-live="polite">${this.#refused ? html`<b>${sentences(this.#refused)[0]}</b><br><span class="quiet">${sentences(this.#refused)[1]}</span>` : html`<b>${what}</b><br><span class="quiet">${rest} ${busy(members)}</span>`}</div>
       ${rights.commands ? this.#buttons(plan) : html`<p class="quiet small">${rights.remedy}</p>`}</div></section>`;
   }
 
   #buttons(plan) {
     const { group, members, topics } = this.#state;
-    return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `${group} is moved.`)}>Move ${brief(group)}</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>Another place …</a></div>
-      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => this.#askToDelete()}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button>${this.#state.type === 'share' ? nothing : html`<a class="btn bare tiny" href=${withQuery('#skip', { group, topic: topics.length === 1 ? topics[0] : '' })}>Skip a record …</a>`}</div>`}`;
+    return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `The offsets of ${group} are reset.`)}>Reset offsets</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>More choices …</a></div>
+      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => this.#askToDelete()}>Delete ${topics.length > 1 ? 'group or offsets' : brief(group)} …</button>${this.#state.type === 'share' ? nothing : html`<a class="btn bare tiny" href=${withQuery('#skip', { group, topic: topics.length === 1 ? topics[0] : '' })}>Skip a record …</a>`}</div>`}`;
   }
 
   async #askToDelete() {
@@ -123,10 +123,10 @@ export class GroupMove {
 
   #deleting() {
     const { group, members, topics } = this.#state;
-    const keep = html`<button class="btn bare tiny" type="button" @click=${() => { this.#asking = undefined; this.#refused = ''; this.#draw(); }}>Keep it</button>`;
+    const keep = html`<button class="btn bare tiny" type="button" @click=${() => { this.#asking = undefined; this.#refused = ''; this.#draw(); }}>Cancel</button>`;
     if (members) return note('warn', `${group} can’t be deleted now.`, busy(members), keep);
-    return html`<div class="asks"><p><b>Delete ${group}?</b> <span class="quiet">It forgets where it was. Its next members begin anew.</span></p>
+    return html`<div class="asks"><p><b>Delete ${group}?</b> <span class="quiet">Its committed offsets are deleted. New members start at their auto.offset.reset.</span></p>
       ${this.#wayBack ? html`<p class="quiet small">Keep these commands to put its offsets back:</p><pre class="json" tabindex="0">${this.#wayBack}</pre>` : nothing}
-      <div class="bar"><button class="btn tiny" type="button" @click=${() => this.#command('group.delete', { group }, `${group} is deleted.`)}>Delete ${brief(group)}</button>${topics.length > 1 ? topics.map(topic => html`<button class="btn tiny" type="button" @click=${() => this.#command('group.forget', { group, topic }, `${group} has forgotten ${topic}.`)}>Only forget ${brief(topic)}</button>`) : nothing}${keep}</div></div>`;
+      <div class="bar"><button class="btn tiny" type="button" @click=${() => this.#command('group.delete', { group }, `${group} is deleted.`)}>Delete ${brief(group)}</button>${topics.length > 1 ? topics.map(topic => html`<button class="btn tiny" type="button" @click=${() => this.#command('group.forget', { group, topic }, `The offsets of ${group} in ${topic} are deleted.`)}>Delete only its offsets in ${topic}</button>`) : nothing}${keep}</div></div>`;
   }
 }

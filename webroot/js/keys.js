@@ -25,7 +25,7 @@ export function openKeys() {
     <span><kbd>u</kbd></span><span>Undo all faults</span>
     <span><kbd>←</kbd> <kbd>→</kbd> <kbd>↑</kbd> <kbd>↓</kbd></span><span>Between nodes and rows; <kbd>Enter</kbd> opens</span>
     <span><kbd>?</kbd></span><span>This list</span>
-    <span><kbd>Esc</kbd></span><span>Close, stop a search</span></div>`, dialog);
+    <span><kbd>Esc</kbd></span><span>Close a dialog or a record, stop a search</span></div>`, dialog);
   dialog.addEventListener('click', event => { if (event.target === dialog) dialog.close(); });
   dialog.addEventListener('close', () => dialog.remove());
   document.body.append(dialog);

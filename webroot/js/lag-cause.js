@@ -49,6 +49,9 @@ function position(group, { topic, partition, offset, member }) {
   </div>`;
 }
 
+/** Whether the advice is about a group that has stopped, and not about a lag that may come and go. */
+export const isUrgent = ({ why }) => Boolean(why?.positions.length) || standstills.includes(why?.cause);
+
 export function advice(group) {
   const { why } = group;
   if (!why?.advice || !(isExplained(group) || why.positions.length)) return nothing;

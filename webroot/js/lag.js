@@ -42,7 +42,7 @@ const waiting = ({ records }) => `${records > 1 ? 'Up to ' : ''}${plural(records
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
   const name = brief(group.group);
-  if (group.records === undefined) return [`The lag of ${name} is not known.`, group.partitions ? 'No leader has told where some of its partitions end.' : 'It has no offsets in the topics that your login may describe.'];
+  if (group.records === undefined) return [`The lag of ${name} is not known.`, group.partitions ? 'The log end offsets of some of its partitions are not known.' : 'It has no offsets in the topics that your login may describe.'];
   if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${waiting(group)}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
@@ -53,10 +53,10 @@ export function sentence(group) {
   const behind = `${name} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;
   const reads = group.reads ? `It advances by ${plural(group.reads, 'offset')} a second` : '';
   switch (group.words) {
-    case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${waiting(group)} for its next member.`]
+    case 'no members': return group.records ? [`${behind} and has no members.`, `${waiting(group)} for its next member.`]
       : [`${name} has no members.`, 'It has read everything so far.'];
-    case 'rebalancing': return [`${name} shares its partitions anew.`, 'Its members go on reading when that is done.'];
-    case 'falling behind': return [`${behind} and losing ground.`, ''];
+    case 'rebalancing': return [`${name} is rebalancing.`, 'Its members go on reading when that is done.'];
+    case 'falling behind': return [`${behind}, and its lag grows.`, ''];
     case 'catching up': return [`${behind} and catching up.`, reads && `${reads}, more than arrive.`];
     case 'behind': return [`${behind}.`, ''];
     default: return group.records && group.behind >= 1 ? [`${behind} and keeps up.`, reads ? `${reads}, as many as arrive.` : ''] : [`${name} keeps up.`, reads ? `${reads}, as many as arrive.` : 'There is nothing left to read.'];

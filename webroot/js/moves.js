@@ -40,7 +40,7 @@ export class Moves {
         ${active ? html`<button class="btn tiny push" type="button" ?disabled=${run.state === 'STOPPING'} @click=${() => this.#command('moves.stop', { plan: run.plan })}>Cancel the rest</button>`
           : html`<button class="btn bare tiny push" type="button" @click=${() => { sessionStorage.setItem(CLOSED, run.plan); this.#draw(); }}>Hide</button>`}</div>
       ${run.step ? html`<p>${run.step}.</p>` : nothing}
-      ${active ? html`<p class="quiet small">It goes on when this page is closed. After a cancellation, each partition is at its old or its new place.</p>` : nothing}
+      ${active ? html`<p class="quiet small">It goes on when this page is closed. After a cancellation, each partition has its old or its new replicas.</p>` : nothing}
       ${[...run.problems, ...run.notes].map(line => html`<p class="small">${line}</p>`)}
       ${run.throttleLeft && this.#state.throttles ? note('warn', 'The throttle was not removed:', run.throttleLeft) : nothing}`;
   }
@@ -50,7 +50,7 @@ export class Moves {
     const where = throttled.join(', ') + (throttles > throttled.length ? ` and ${count(throttles - throttled.length)} more` : '');
     const label = moving ? 'Cancel all moves' : 'Remove all throttles';
     const ask = asking => () => { this.#asking = asking; this.#draw(); };
-    return html`${moving ? html`<p><b>${plural(moving, 'partition')} ${moving === 1 ? 'is' : 'are'} being moved.</b> <span class="quiet">A tool or another node has started that, or this node before a restart.${throttles ? ` A throttle is set on ${where}.` : ''}</span></p>`
+    return html`${moving ? html`<p><b>${plural(moving, 'partition')} ${moving === 1 ? 'is' : 'are'} being moved.</b> <span class="quiet">The reassignment comes from a tool, from another node, or from this node before its restart.${throttles ? ` A throttle is set on ${where}.` : ''}</span></p>`
         : note('warn', 'A throttle is set, but no partition is being moved.', `It can slow down replicas that catch up: ${where}.`)}
       <div class="bar">${this.#asking ? html`<span>This ends the moves and throttles of all tools.</span><button class="btn tiny" type="button" @click=${() => this.#command('moves.cancel')}>${label}</button><button class="btn bare tiny" type="button" @click=${ask(false)}>Keep them</button>`
         : html`<button class="btn tiny" type="button" @click=${ask(true)}>${label} …</button>`}</div>`;

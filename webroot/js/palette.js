@@ -9,9 +9,9 @@ const pages = [
 ].map(([name, path]) => ({ name, kind: 'page', path }));
 
 const actions = [
-  ['Create a topic', '#create'], ['Send a message', '#send'], ['Send a file', '#file'], ['Delete a topic', '#delete'], ['Register a schema', '#register'], ['Move a group', '#reset'],
+  ['Create a topic', '#create'], ['Send a message', '#send'], ['Send a file', '#file'], ['Delete a topic', '#delete'], ['Register a schema', '#register'], ['Reset the offsets of a group', '#reset'],
   ['Balance the brokers', '/nodes#move?kind=balance'], ['Elect preferred leaders', '/nodes#move?kind=leaders'],
-  ['Add a producer', '#producer'], ['Add a group', '#group'], ['End a transaction', '/transactions'], ['Break something', '/chaos'],
+  ['Add a producer', '#producer'], ['Add a group', '#group'], ['Abort a transaction', '/transactions'], ['Break something', '/chaos'],
 ].map(([name, path]) => ({ name, kind: 'action', path }));
 
 let dialog, typed = '', found = [], chosen = 0, asked = 0;
@@ -36,7 +36,7 @@ function draw() {
     <input placeholder="Topic, group, node or action" aria-label="Search" role="combobox" aria-expanded="true" aria-controls="places" aria-activedescendant="place${chosen}"
       autocomplete="off" spellcheck="false" .value=${typed} @input=${event => { typed = event.target.value; chosen = 0; ask(); draw(); }} @keydown=${key}>
     <ul id="places" role="listbox">${places.map((place, i) => html`
-      <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="clip" title=${place.name}>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
+      <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="full-name">${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
     ${places.length ? '' : html`<p class="pad quiet" role="status">${status}</p>`}`, dialog);
 }
 

@@ -20,6 +20,7 @@ const icons = {
   doctor: svg`<path d="M6 2h4v4h4v4h-4v4H6v-4H2V6h4z"/>`,
   chaos: svg`<path d="M13.8 6.2A6.1 6.1 0 0 0 3.7 3.7M2.2 9.8a6.1 6.1 0 0 0 10.1 2.5M9 4.8 6.8 8h2.6L7.2 11.2"/>`,
   search: svg`<circle cx="7" cy="7" r="4.7"/><path d="m10.6 10.6 3.7 3.7"/>`,
+  close: svg`<path d="m3.5 3.5 9 9M12.5 3.5l-9 9"/>`,
   pause: svg`<path d="M5.5 3.5v9M10.5 3.5v9"/>`,
   play: svg`<path d="M5 3.2v9.6l7.5-4.8z"/>`,
   theme: svg`<circle cx="8" cy="8" r="6.2"/><path d="M8 1.8v12.4A6.2 6.2 0 0 0 8 1.8z" fill="currentColor"/>`,

@@ -2,11 +2,11 @@
 import { url } from './address.js';
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
-import { ago, count, moment, plural, size } from './format.js';
+import { ago, count, moment, short, size } from './format.js';
 import { gap } from './gaps.js';
 import { read, show } from './json.js';
 import { chosenSchemas, looks, messagesAt } from './messages/query.js';
-import { copy, note, sentences, state as stateWord, toast } from './parts.js';
+import { copy, icon, loading, note, sentences, state as stateWord, toast } from './parts.js';
 import { addressOfSubject } from './schemas.js';
 import { withQuery } from './topic.js';
 
@@ -81,6 +81,7 @@ async function copyAll(record, of) {
 
 export const linkTo = ({ topic, partition, offset }, query = {}) => messagesAt(topic, { p: partition, offset, ...looks(query) });
 
+const placeOf = ({ topic, partition, offset }) => `${topic}-${partition}, offset ${count(offset)}`;
 
 /** Shows a key or a header: text as it is, bytes as hex. */
 const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.json ? plain(data.json, looked) : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
@@ -91,18 +92,22 @@ const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd
 /** The panel of a record. Remembers how its value is shown. */
 export class RecordPanel {
   #draw;
+  #close;
   #as;
 
-  constructor(draw) {
+  constructor(draw, close) {
     this.#draw = draw;
+    this.#close = close;
   }
+
+  #header = (title, buttons = nothing) => html`<header><h2>${title}</h2>${buttons}<button class="btn bare tiny" type="button" aria-label="Hide the record" title="Hide the record (Esc)" @click=${this.#close}>${icon('close')}</button></header>`;
 
   /** `query` and `columns` are those of the list. `readers`: positions of the groups in this partition, `{ group: offset }`, or undefined while unknown. */
   show(found, query, columns, readers) {
     const record = { ...found, isolation: query.isolation, schemas: chosenSchemas(query) }, looked = query.q;
-    return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record, query)))}>Copy link</button></header>
+    return html`${this.#header(placeOf(record), html`<button class="btn tiny" type="button" @click=${() => copy(location.origin + url(linkTo(record, query)))}>Copy link</button>`)}
       <div class="pad">
-        <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd>${schemaFact('Key schema', record.key)}${schemaFact('Schema', record.value)}<dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
+        <dl class="facts">${record.meaning ? html`<dt>Meaning</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd>${schemaFact('Key schema', record.key)}${schemaFact('Schema', record.value)}<dt>Timestamp</dt><dd>${moment(record.at, true)}<br><span class="quiet">${ago((now() - record.at) / 1000)} ago</span></dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
           ${record.batch ? html`<dt>Producer</dt><dd>${record.batch.producerId < 0 ? 'without an id' : `id ${record.batch.producerId}`}, ${record.batch.transactional ? 'in a transaction' : 'no transaction'}</dd>${this.#transaction(record)}` : nothing}</dl>
         ${this.#value(record, looked)}
         ${this.#fields(record, query, columns ?? [])}
@@ -133,7 +138,7 @@ export class RecordPanel {
   }
 
   /** The panel of a marker that ended a transaction. */
-  static marker = one => html`<header><h2>${one.topic}-${one.partition} @ ${count(one.offset)}</h2></header><div class="pad"><dl class="facts"><dt>Marker</dt><dd>${one.marker}</dd><dt>Written</dt><dd>${moment(one.at, true)}</dd><dt>Producer</dt><dd>id ${one.producerId}, epoch ${one.producerEpoch}</dd></dl>
+  marker = one => html`${this.#header(placeOf(one))}<div class="pad"><dl class="facts"><dt>Marker</dt><dd>${one.marker}</dd><dt>Timestamp</dt><dd>${moment(one.at, true)}</dd><dt>Producer</dt><dd>id ${one.producerId}, epoch ${one.producerEpoch}</dd></dl>
     <p class="quiet">It ends a transaction in this partition. Consumers of committed records ${one.marker === 'commit' ? 'get' : 'skip'} the records that this producer has written in it. No consumer gets the marker itself.</p></div>`;
 
   #batch = batch => (batch ? `, in ${batch.codec === 'none' ? 'an uncompressed' : `a ${batch.codec}`} batch of ${count(batch.records)}` : '');
@@ -154,8 +159,10 @@ export class RecordPanel {
 
   #readers(record, readers) {
     const all = Object.entries(readers ?? {}).sort(([a], [b]) => a.localeCompare(b));
-    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${plural(record.offset - offset, 'offset')} before it`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
+    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${short(record.offset - offset)} to read first`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
   }
 
-  static failure = refused => html`<div class="pad">${note('bad', ...sentences(refused))}</div>`;
+  loading = () => html`${this.#header('Record')}${loading(5)}`;
+
+  failure = refused => html`${this.#header('Record')}<div class="pad">${note('bad', ...sentences(refused))}</div>`;
 }

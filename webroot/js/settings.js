@@ -1,5 +1,5 @@
 // The configuration of a topic, a broker or all brokers. What differs from the default stands first; an edit stands under
-// "Difference", with its consequence, until it is made.
+// "Pending changes", with its consequence, until it is made.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { call } from './feed.js';
@@ -9,13 +9,13 @@ import { note, sentences, toast } from './parts.js';
 import { readable, written } from './units.js';
 
 const names = {
-  'retention.ms': 'Keep records for', 'cleanup.policy': 'Old records are', 'min.insync.replicas': 'Replicas that must have a record', 'max.message.bytes': 'Largest batch',
-  'compression.type': 'Compress with', 'retention.bytes': 'Largest size of a partition', 'segment.bytes': 'New file after', 'message.timestamp.type': 'Time of a record',
+  'retention.ms': 'Retention time', 'cleanup.policy': 'Cleanup policy', 'min.insync.replicas': 'Minimum in-sync replicas', 'max.message.bytes': 'Largest batch',
+  'compression.type': 'Compression', 'retention.bytes': 'Retention size per partition', 'segment.bytes': 'Segment size', 'message.timestamp.type': 'Timestamp type',
 };
-const tierNames = { 'remote.storage.enable': 'Tiered storage', 'local.retention.ms': 'Keep on disk for', 'local.retention.bytes': 'Largest size on disk', 'gofka.remote.upload.ms': 'Upload at the latest after', 'remote.log.copy.disable': 'Stop uploads' };
+const tierNames = { 'remote.storage.enable': 'Tiered storage', 'local.retention.ms': 'Local retention time', 'local.retention.bytes': 'Local retention size', 'gofka.remote.upload.ms': 'Longest upload delay', 'remote.log.copy.disable': 'Stop uploads' };
 const usual = { topic: Object.keys(names), broker: ['log.retention.ms', 'log.retention.bytes', 'log.segment.bytes', 'message.max.bytes', 'min.insync.replicas', 'compression.type'] };
 const policies = ['delete', 'compact', 'compact,delete'];
-const sources = { OWN: 'set for this topic', BROKER: 'set for a broker', ALL_BROKERS: 'set for all brokers', FILE: 'from the brokers’ file', DEFAULT: '' };
+const sources = { OWN: 'set for this topic', BROKER: 'set for a broker', ALL_BROKERS: 'set for all brokers', FILE: 'from the broker’s configuration file', DEFAULT: '' };
 const HIDDEN = 'hidden';
 
 export class Settings {
@@ -58,15 +58,16 @@ export class Settings {
 
   /** `controls` stand in the header. */
   panel(controls = nothing) {
-    const isOther = one => one.source === 'OWN' || (one.source !== 'DEFAULT' && one.value !== one.default);
+    // A topic can set the value that it would have anyway, as after a restore. Brokers don't tell their defaults.
+    const isTopic = this.#kind === 'topic', isOther = one => (isTopic ? one.source === 'OWN' && one.value !== one.standard : one.source !== 'DEFAULT');
     const found = this.#all.filter(one => one.name.includes(this.#filter)), differing = this.#all.filter(isOther).length;
     const differs = found.filter(isOther), rest = found.filter(one => !isOther(one));
     const most = this.#filter ? rest : [...usual[this.#kind], ...Object.keys(this.facts?.().tiered ? tierNames : {})].map(name => rest.find(one => one.name === name)).filter(Boolean);
     const others = rest.filter(one => !most.includes(one));
-    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differing ? `${differing} of ${this.#all.length} differ from the default` : `all ${this.#all.length} are the default`}</span>${controls}</header>
+    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differing ? `${differing} of ${this.#all.length} ${isTopic ? `${differing === 1 ? 'differs' : 'differ'} from the default` : `${differing === 1 ? 'is' : 'are'} set`}` : `all ${this.#all.length} have the default value`}</span>${controls}</header>
       ${this.#kind === 'broker' && this.#all.length ? html`<div class="pad"><label class="field"><span>Name contains</span><input autocomplete="off" spellcheck="false" .value=${this.#filter} @input=${event => { this.#filter = event.target.value.trim().toLowerCase(); this.#draw(); }}></label></div>` : nothing}
       ${this.#all.length ? html`<table class="conf"><tbody>${this.#rows(differs)}
-        <tr class="part"><th colspan="3">${!found.length ? 'No setting has that in its name' : !most.length ? '' : differs.length || this.#filter ? 'As the default' : 'Most used'}</th></tr>${this.#rows(most)}
+        <tr class="part"><th colspan="3">${!found.length ? 'No setting has that in its name' : !most.length ? '' : differs.length || this.#filter ? 'With the default value' : 'Most used'}</th></tr>${this.#rows(most)}
         ${this.#shown ? this.#rows(others) : nothing}
         <tr class="part" ?hidden=${!others.length}><td colspan="3"><button class="btn bare tiny" type="button" aria-expanded=${this.#shown} @click=${() => { this.#shown = !this.#shown; this.#draw(); }}>${this.#shown ? 'Fewer settings' : `${others.length} more settings`}</button></td></tr></tbody></table>` : this.#failure ? html`<div class="pad">${note('bad', ...sentences(this.#failure))}</div>` : nothing}</section>`;
   }
@@ -81,7 +82,7 @@ export class Settings {
       <td>${one.readOnly || one.mirrored ? html`<span class="fixed">${this.#text(one, one.value)}</span> <span class="small quiet">${one.readOnly ? 'read-only' : nothing}</span>` : html`<label class="field ${this.#draft.has(one.name) ? 'edited' : ''}">${this.#control(one, label)}</label>`}
         ${own && this.#kind === 'broker' ? html`<button class="btn bare tiny back" type="button" aria-label=${`Unset ${one.name}`} @click=${() => this.#edit(one, undefined)}>Unset</button>` : nothing}</td>
       <td class="small quiet wide">${one.mirrored ? 'set by the mirror' : own && this.#kind === 'topic' ? html`default: ${one.standard === undefined ? 'unknown' : readable(one.name, one.standard) || 'none'}<br>${source}
-        <button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Back to it</button>` : source}</td></tr>`;
+        <button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Reset to default</button>` : source}</td></tr>`;
   }
 
   #control(one, label) {
@@ -130,10 +131,10 @@ export class Settings {
   #effect(name, value) {
     if (this.#kind === 'broker') return this.#find(name).about;
     const copies = this.facts().copies;
-    if (name === 'retention.ms') return value === '-1' ? 'Records are kept for ever.' : 'Older records are deleted within 5 min.';
+    if (name === 'retention.ms') return value === '-1' ? 'Records are never deleted by age.' : 'Older records are deleted within 5 min.';
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
-    if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records go when they are old enough.';
-    if (name === 'retention.bytes') return 'The oldest files of larger partitions are deleted within 5 min.';
+    if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records are deleted by the retention time and size.';
+    if (name === 'retention.bytes') return 'The oldest segments of larger partitions are deleted within 5 min.';
     if (name === 'remote.storage.enable' && !gap('internals')) return value === 'true' ? 'Records are uploaded to the bucket, also the old ones. The cluster can’t go back to a release without tiered storage.' : 'The topic loses its records in the bucket; those on the disks stay. Until the objects are deleted, “gofka tiered restore” lists them. It needs remote.log.delete.on.disable.';
     if (name === 'max.message.bytes') return 'Larger batches are refused.';
     return this.#find(name)?.about ?? '';
@@ -141,12 +142,12 @@ export class Settings {
 
   difference() {
     const list = [...this.#draft].map(([name, value]) => [this.#find(name), value]);
-    return html`<section class="panel"><header><h2>Difference</h2></header><div class="pad diff" aria-live="polite">${list.length ? html`
+    return html`<section class="panel"><header><h2>Pending changes</h2></header><div class="pad diff" aria-live="polite">${list.length ? html`
       <pre class="json" tabindex="0">${list.map(([one, value], i) => html`${i ? '\n' : ''}<span>  ${one.name}</span>\n<del>− ${this.#text(one, one.value)}</del>\n<ins>+ ${this.#text(one, value)}</ins>`)}</pre>
       ${this.#failure ? note('bad', ...sentences(this.#failure)) : html`<p class="quiet">${list.map(([one, value]) => this.#effect(one.name, value)).join(' ')}</p>`}
-      <div class="bar"><button class="btn" type="button" ?disabled=${this.#busy} @click=${() => this.#save()}>Change ${plural(list.length, 'setting')}</button><button class="btn bare" type="button" @click=${() => this.#drop()}>Drop</button></div>
+      <div class="bar"><button class="btn" type="button" ?disabled=${this.#busy} @click=${() => this.#save()}>Change ${plural(list.length, 'setting')}</button><button class="btn bare" type="button" @click=${() => this.#drop()}>Discard</button></div>
       ${this.#failure ? nothing : this.#losses?.warnings.map(text => note(this.#losses.deletes ? 'bad' : 'warn', '', text))}`
-      : html`<p class="quiet">Edit a value: what changes, and what follows from it, stands here before anything happens.</p>`}</div></section>`;
+      : html`<p class="quiet">Edit a value. You see the change and its effect here before you apply it.</p>`}</div></section>`;
   }
 
   #drop() {

@@ -5,11 +5,14 @@ import { gap } from './gaps.js';
 
 export const addressOf = (topic, rest = '') => `/topics/${encodeURIComponent(topic)}${rest}`;
 
-/** 7 days, 12 h, ever. */
-export const duration = ms => (ms < 0 ? 'ever' : ms % 86_400_000 === 0 && ms > 0 ? `${ms / 86_400_000}${NB}${ms === 86_400_000 ? 'day' : 'days'}` : span(ms / 1000));
+/** 7 days, 12 h. */
+const duration = ms => (ms % 86_400_000 === 0 && ms > 0 ? `${ms / 86_400_000}${NB}${ms === 86_400_000 ? 'day' : 'days'}` : span(ms / 1000));
 
-/** How long records stay, in words. */
-export const kept = ({ keptMs, byKey }) => keptMs === undefined ? 'an undisclosed time' : duration(keptMs) + (byKey ? ', by key' : '');
+/** A topic's retention for a table: 7 days; unlimited; compacted; 7 days, compacted. */
+export const kept = ({ keptMs, byKey }) => (keptMs === undefined ? 'unknown' : keptMs < 0 ? byKey ? 'compacted' : 'unlimited' : duration(keptMs) + (byKey ? ', compacted' : ''));
+
+/** The same for a sentence: retention 7 days; compacted. */
+export const retention = topic => (topic.byKey && topic.keptMs < 0 ? kept(topic) : `retention ${kept(topic)}`);
 
 /** Tabs of a topic's pages. */
 export const tabs = (topic, current) => html`<nav class="tabs" aria-label="Parts of the topic">

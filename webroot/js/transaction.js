@@ -5,20 +5,20 @@ import { count, plural, span } from './format.js';
 export const addressOfTransaction = key => `/transactions?${key.slice(0, key.indexOf(':'))}=${encodeURIComponent(key.slice(key.indexOf(':') + 1))}`;
 
 /** Shape and word of an open transaction. */
-export const wordOf = one => (one.state === 'unknown' ? ['warn', 'unknown'] : one.state === 'orphaned' ? ['warn', 'orphaned'] : one.hanging ? ['warn', 'hanging'] : ['ok', one.state === 'ongoing' ? 'working' : one.state]);
+export const wordOf = one => (one.state === 'unknown' ? ['warn', 'unknown'] : one.state === 'orphaned' ? ['warn', 'orphaned'] : one.hanging ? ['warn', 'hanging'] : ['ok', one.state]);
 
 /** The same for one that has ended. */
 export const endings = { committed: ['ok', 'committed'], aborted: ['warn', 'aborted'], timed_out: ['warn', 'timed out'], fenced: ['warn', 'fenced'] };
 
 function waiting(groups) {
   const names = Object.keys(groups).filter(name => groups[name] === 'waits').sort();
-  return !names.length ? 'No group waits yet.' : names.length === 1 ? `${names[0]} has not got past it.` : `${count(names.length)} groups have not got past it.`;
+  return !names.length ? 'No group is blocked yet.' : names.length === 1 ? `${names[0]} is blocked by it.` : `${count(names.length)} groups are blocked by it.`;
 }
 
 /** What counts about all transactions, and the rest: `[said, rest]`. `now` is the time of the cluster. */
 export function sentence(view, now) {
   const worst = view.rows[view.order[0]];
-  if (!worst) return ['No transaction is open.', view.checking ? 'Looking for ones that were left in partitions.' : 'Nothing is held back.'];
+  if (!worst) return ['No transaction is open.', view.checking ? 'The partitions are being checked for orphaned transactions.' : 'Nothing is held back.'];
   const age = span((now - worst.began) / 1000);
   if (!worst.hanging) return ['No transaction is open for long.', view.open === 1 ? `One is open, for ${age}.` : `${count(view.open)} are open, none for more than ${age}.`];
   const { parts, groups } = view.details[view.order[0]];
@@ -31,10 +31,10 @@ export function sentence(view, now) {
 export function outlook(one, now) {
   const silent = one.wrote ? `Its producer has been silent for ${span((now - one.wrote) / 1000)}. ` : '';
   switch (one.state) {
-    case 'orphaned': return ['Its records are dropped.', `${silent}No coordinator knows it, so it never ends by itself.`];
-    case 'unknown': return ['It can’t be ended now.', 'Not all coordinators report, and one of them may be committing it.'];
+    case 'orphaned': return ['Aborting discards its records.', `${silent}No coordinator knows it, so it never ends by itself.`];
+    case 'unknown': return ['It can’t be aborted now.', 'Not all coordinators report, and one of them may be committing it.'];
     case 'committing':
-    case 'aborting': return [`It is ${one.state === 'committing' ? 'committed' : 'aborted'} already.`, `It ends as soon as ${plural(one.partitions, 'more partition')} can take its marker.`];
-    default: return ['Its records are dropped.', one.hanging ? `${silent}By itself it ends in ${span((one.began + one.timeout - now) / 1000)}. Ending it fences its producer.` : 'It is working: leave it alone.'];
+    case 'aborting': return [`It is ${one.state === 'committing' ? 'committed' : 'aborted'} already.`, `It ends as soon as ${plural(one.partitions, 'more partition')} can write its marker.`];
+    default: return ['Aborting discards its records.', one.hanging ? `${silent}It times out in ${span((one.began + one.timeout - now) / 1000)}. Aborting it fences its producer.` : 'This page aborts only transactions that hang.'];
   }
 }

@@ -88,6 +88,6 @@ export class Life {
     const lane = this.#record && scene.lanes[this.#record.p], steps = lane ? this.#steps(scene) : [];
     return html`<section class="panel"><header><h2>Life of one record</h2>${lane ? html`<a class="quiet small" href=${`/topics/${encodeURIComponent(scene.topic)}/messages?p=${this.#record.p}&offset=${this.#record.offset}`}>${scene.topic}-${this.#record.p}, offset ${count(this.#record.offset)}${this.#record.client ? `, from ${this.#record.client}` : ''}</a>` : nothing}${follow}</header>
       ${lane ? html`<ol class="way" data-p=${this.#record.p % 6} ${css({ '--steps': steps.length })}>${steps.map(step => html`<li class=${step.next ? 'next' : ''}><b>${step.what}</b><span>${step.when}</span><span class="small">${step.who}</span></li>`)}</ol>${this.#said()}`
-      : html`<p class="pad quiet">The next record ${key ? `with the key ${key}` : 'that is written'} is followed here.</p>`}</section>`;
+      : html`<p class="pad quiet">Waiting for the next record${key ? ` with the key ${key}` : ''}.</p>`}</section>`;
   }
 }

@@ -12,7 +12,7 @@ const MOST_DRAWN = 12;
 const MOST_BROKERS = 6;
 const MOST_PARTITIONS = 10_000;
 
-const retention = [['', 'as the brokers say'], [String(DAY_MS), '1 day'], [String(7 * DAY_MS), '7 days'], [String(30 * DAY_MS), '30 days'], ['-1', 'ever'], ['key', 'ever, newest of each key']];
+const retention = [['', 'broker default'], [String(DAY_MS), '1 day'], [String(7 * DAY_MS), '7 days'], [String(30 * DAY_MS), '30 days'], ['-1', 'unlimited'], ['key', 'compacted']];
 
 /** One `name=value` a line, as in a properties file. */
 function settings(text = '') {
@@ -27,21 +27,21 @@ function picture(brokers, partitions, copies) {
   return html`<div class="mini">${brokers.slice(0, MOST_BROKERS).map((id, at) => html`<div><b>Broker ${id}</b><div class="cells">${Array.from({ length: drawn }, (_, p) => html`<span class="cell ${place(p, at) === 0 ? 'lead' : place(p, at) < copies ? '' : 'none'}">${p}</span>`)}</div></div>`)}</div>`;
 }
 
-const safety = copies => (copies === 1 ? 'If a broker fails, its partitions are gone until it is back.'
-  : copies === 2 ? 'One broker may fail; until it is back, there is a single replica.' : `${copies === 3 ? 'One broker' : `${copies - 2} brokers`} may fail, and nobody notices.`);
+const safety = copies => (copies === 1 ? 'If a broker fails, its partitions are offline until it is back.'
+  : copies === 2 ? 'One broker may fail; until it is back, there is a single replica.' : `${copies === 3 ? 'One broker' : `${copies - 2} brokers`} may fail without an outage.`);
 
 export function open(query) {
   let brokers = [];
   const draw = openForm({
     title: 'Create a topic',
     fields: () => html`${field('Name', html`<input name="name" autocomplete="off" spellcheck="false" value=${query.name ?? ''}>`)}
-      ${two(field('Partitions', html`<input name="partitions" type="number" min="1" max=${MOST_PARTITIONS} value="6">`), field('Keep for', html`<select name="keep">${options(retention, '')}</select>`))}
-      ${brokers.length ? choice('copies', 'Replicas', Array.from({ length: Math.min(brokers.length, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, brokers.length))) : ''}
-      <details class="more"><summary>More settings</summary>${field('One a line, such as min.insync.replicas=2', html`<textarea name="settings" rows="3" spellcheck="false"></textarea>`, 'tall')}</details>`,
+      ${two(field('Partitions', html`<input name="partitions" type="number" min="1" max=${MOST_PARTITIONS} value="6">`), field('Retention', html`<select name="keep">${options(retention, '')}</select>`))}
+      ${brokers.length ? choice('copies', 'Replication factor', Array.from({ length: Math.min(brokers.length, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, brokers.length))) : ''}
+      <details class="more"><summary>More settings</summary>${field('One per line, such as min.insync.replicas=2', html`<textarea name="settings" rows="3" spellcheck="false"></textarea>`, 'tall')}</details>`,
     say(values) {
       const partitions = Number(values.partitions), copies = Number(values.copies) || 1, { wrong } = settings(values.settings);
       const bad = wrongName(values.name, 'topic') || (!Number.isInteger(partitions) || partitions < 1 || partitions > MOST_PARTITIONS ? `A topic has 1 to ${MOST_PARTITIONS.toLocaleString('en')} partitions.` : '')
-        || (wrong ? `“${wrong}” is no setting. Write name=value.` : '');
+        || (wrong ? `“${wrong}” is not a setting. Write name=value.` : '');
       const shown = Math.max(1, Math.min(MOST_PARTITIONS, partitions || 1));
       return {
         bad, go: values.name && !wrongName(values.name, 'topic') ? `Create ${values.name}` : 'Create topic',

@@ -86,8 +86,8 @@ export function open({ topic }) {
     title: 'Choose a schema',
     onlyReads: true,
     fields: ({ part = 'value', source = first }) => [
-      choice('part', 'Read', PARTS, 'value'),
-      choice('source', 'By', SOURCES, first),
+      choice('part', 'Decode', PARTS, 'value'),
+      choice('source', 'Schema from', SOURCES, first),
       source === 'file' ? fileFields() : nothing,
       source === 'subject' ? subjectFields(part) : nothing,
       source === 'none'

@@ -48,18 +48,18 @@ export async function open({ id, topic }) {
       ${known ? '' : field('Name', html`<input name="id" autocomplete="off" spellcheck="false" value=${id ?? freeName('audit', groups)}>`)}
       ${chooseTopic(names, usual.topics[0])}
       ${field('Members', html`<input name="members" type="number" min="1" max="50" value=${usual.members}>`)}
-      ${field('Each reads', html`<select name="speed">${options(speed, String(usual.speed))}</select>`)}</div>
-      ${choice('from', 'It begins', [['latest', 'with new records'], ['earliest', 'with the oldest record']], usual.from)}
+      ${field('Each member reads', html`<select name="speed">${options(speed, String(usual.speed))}</select>`)}</div>
+      ${choice('from', 'Without a committed offset, start at', [['latest', 'the latest offset'], ['earliest', 'the earliest offset']], usual.from)}
       ${others(values).length ? html`<details class="more" ?open=${usual.topics.length > 1}><summary>More topics</summary>${repeat(others(values), name => name, name => html`
         <label class="check"><input type="checkbox" name=${`also:${name}`} ?checked=${usual.topics.slice(1).includes(name)}> ${name}</label>`)}</details>` : ''}
-      ${known ? html`<div class="bar">${removal('group', id)}<a class="btn tiny" href=${`/groups/${encodeURIComponent(id)}`} @click=${closeForm}>How far ${id} has read</a></div>` : ''}`,
+      ${known ? html`<div class="bar">${removal('group', id)}<a class="btn tiny" href=${`/groups/${encodeURIComponent(id)}`} @click=${closeForm}>Show the lag of ${id}</a></div>` : ''}`,
     say(values) {
       const name = known ? id : values.id, members = Math.max(1, Math.min(50, Number(values.members) || 1)), all = partitions(values.topic), more = also(values).length;
       const bad = known ? '' : wrongName(name, 'group') || (groups[name] ? `There is already a group ${name} here.` : '');
       return {
         bad: !names.length ? 'There is no topic yet. Create one first.' : bad, hard: !names.length,
         go: known ? `Change ${id}` : `Start ${name && !bad ? name : 'group'}`,
-        text: html`<b>${all && members > all ? `${values.topic} has ${plural(all, 'partition')}: ${plural(members - all, 'member')} will have nothing to read of it.`
+        text: html`<b>${all && members > all ? `${values.topic} has ${plural(all, 'partition')}: ${plural(members - all, 'member')} will get no partition of it.`
           : members === 1 ? 'One member reads all partitions.' : `${all ? `The ${plural(all, 'partition')}` : 'The partitions'} are shared by ${members} members.`}</b><br>
           <span class="quiet">${members === 1 ? 'If it stops, nobody reads.' : 'If one stops, the others take over.'}${more ? ` It also reads ${plural(more, 'other topic')}.` : ''}</span>`,
         picture: all ? shares(name, all, members) : '',

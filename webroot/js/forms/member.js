@@ -19,12 +19,12 @@ function say({ action, group, user }) {
     ? {
         go: `Remove ${who} from ${where}`,
         bad,
-        text: `The rules of ${where} no longer allow or deny ${who} anything. A token that names the group still counts.`,
+        text: `The ACLs of ${where} no longer allow or deny ${who} anything. A token that names the group still counts.`,
       }
     : {
         go: `Add ${who} to ${where}`,
         bad,
-        text: `The rules of ${where} apply to ${who} at once. That includes open connections.`,
+        text: `The ACLs of ${where} apply to ${who} at once. That includes open connections.`,
       };
 }
 

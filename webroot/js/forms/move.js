@@ -6,10 +6,7 @@ import { count, plural, size } from '../format.js';
 import { toast } from '../parts.js';
 
 const TYPING_MS = 250;
-const NAME_END = 18;
 
-/** Long names differ at their ends. */
-const brief = name => (name.length > 2 * NAME_END ? html`<span title=${name}>${name.slice(0, NAME_END)}…${name.slice(-NAME_END)}</span>` : name);
 const change = (before, after) => (before === after ? before : `${before} → ${after}`);
 const table = (label, head, rows) => html`<div class="planned" tabindex="0" role="group" aria-label=${label}><table><thead><tr>${head.map(text => html`<th>${text}</th>`)}</tr></thead>
   <tbody>${rows.map(cells => html`<tr>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
@@ -19,7 +16,7 @@ export const brokers = plan => table('Brokers', ['Broker', 'Leaders', 'Replicas'
   change(count(before.leaders), count(after.leaders)), change(count(before.replicas), count(after.replicas)), change(size(before.bytes), size(after.bytes))]));
 
 export const moves = (plan, elects) => html`${table('Partitions', elects ? ['Partition', 'Leader', 'Preferred'] : ['Partition', 'From', 'To', 'To copy'],
-    plan.moves.map(move => (elects ? [brief(move.partition), move.leader, move.to[0]] : [brief(move.partition), move.from.join(', '), move.to.join(', '), size(move.bytes)])))}
+    plan.moves.map(move => (elects ? [move.partition, move.leader, move.to[0]] : [move.partition, move.from.join(', '), move.to.join(', '), size(move.bytes)])))}
   ${plan.partitions > plan.moves.length ? html`<p class="quiet small">and ${count(plan.partitions - plan.moves.length)} more</p>` : nothing}`;
 
 export function open({ kind = 'balance', topic, drain = '', replicas = '' }) {
@@ -43,7 +40,7 @@ export function open({ kind = 'balance', topic, drain = '', replicas = '' }) {
 
   function said() {
     const notes = [...plan.obstacles, ...plan.warnings].map(text => `${text}.`).join(' ');
-    if (!plan.partitions) return plan.obstacles.length ? { bad: `Nothing can be changed. ${notes}`, hard: true } : { hard: true, text: `Nothing to do. ${elects ? 'The preferred leaders lead.' : kind === 'balance' ? 'No move would make the load more even.' : 'Each partition has that many replicas.'}` };
+    if (!plan.partitions) return plan.obstacles.length ? { bad: `Nothing can be changed. ${notes}`, hard: true } : { hard: true, text: `Nothing to do. ${elects ? 'Every partition has its preferred leader.' : kind === 'balance' ? 'No move would make the load more even.' : 'Each partition has that many replicas.'}` };
     if (plan.moving && !elects) return { bad: `${plural(plan.moving, 'partition')} ${plan.moving === 1 ? 'is' : 'are'} being moved already. Wait for that, or cancel it.`, hard: true };
     return { text: `${plural(plan.partitions, 'partition')} ${plan.partitions === 1 ? 'changes' : 'change'}; ${plan.bytesToCopy ? `${size(plan.bytesToCopy)} to copy` : 'nothing to copy'}. ${notes || 'Clients go on reading and writing.'}` };
   }

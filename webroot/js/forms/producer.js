@@ -6,7 +6,7 @@ import { size } from '../format.js';
 import { chooseTopic, clients, freeName, removal, topicNames } from '../traffic.js';
 
 const spread = { none: 'Without keys, each batch goes to another partition.', many: 'Keys spread over all partitions.', one: 'All go to one partition: a way to see skew.' };
-const safety = { 0: 'With acks=0, records can get lost unnoticed.', 1: 'With acks=1, records can get lost when the leader changes.', all: 'With acks=all, nothing is lost while an in-sync replica lives.' };
+const safety = { 0: 'With acks=0, records can get lost unnoticed.', 1: 'With acks=1, records can get lost when the leader changes.', all: 'With acks=all, nothing is lost while an in-sync replica survives.' };
 
 export async function open({ id, topic }) {
   const [{ producers }, names] = await Promise.all([clients(), topicNames()]);
@@ -17,10 +17,10 @@ export async function open({ id, topic }) {
     fields: () => html`<div class="two">
       ${known ? '' : field('Name', html`<input name="id" autocomplete="off" spellcheck="false" value=${id ?? freeName('shop', producers)}>`)}
       ${chooseTopic(names, usual.topic)}
-      ${field('Each second', html`<input name="rate" type="number" min="1" max="10000" value=${usual.rate}>`)}
-      ${field('Bytes each', html`<input name="size" type="number" min="120" max="500000" value=${usual.size}>`)}</div>
-      ${choice('keys', 'Keys', [['none', 'None'], ['many', '1,000 different'], ['one', 'One busy key']], usual.keys)}
-      ${choice('acks', 'A record counts when it is', [['0', 'sent'], ['1', 'on the leader'], ['all', 'on all in-sync replicas']], usual.acks)}
+      ${field('Records a second', html`<input name="rate" type="number" min="1" max="10000" value=${usual.rate}>`)}
+      ${field('Value size in bytes', html`<input name="size" type="number" min="120" max="500000" value=${usual.size}>`)}</div>
+      ${choice('keys', 'Keys', [['none', 'None'], ['many', '1,000 different'], ['one', 'One hot key']], usual.keys)}
+      ${choice('acks', 'Acknowledgements', [['0', 'acks=0'], ['1', 'acks=1'], ['all', 'acks=all']], usual.acks)}
       ${known ? removal('producer', id) : ''}`,
     say(values) {
       const name = known ? id : values.id, rate = Number(values.rate), bytes = Number(values.size);

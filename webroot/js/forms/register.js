@@ -39,14 +39,14 @@ export function open({ subject: first = '' }) {
       field('Type', html`<select name="type">${options([['', 'Detect'], ...Object.entries(types)])}</select>`))}
       ${field('File', html`<input type="file" @click=${event => { event.target.value = ''; }} @change=${read}>`, 'tall')}
       ${field('Schema', html`<textarea name="schema" rows="9" spellcheck="false" @input=${() => { file = ''; }}></textarea>`, 'tall')}
-      <details><summary>References</summary>${field('One in a line', html`<textarea name="references" rows="2" placeholder="NAME=SUBJECT:VERSION" spellcheck="false"></textarea>`, 'tall')}</details>`,
+      <details><summary>References</summary>${field('One per line', html`<textarea name="references" rows="2" placeholder="NAME=SUBJECT:VERSION" spellcheck="false"></textarea>`, 'tall')}</details>`,
     say(values) {
       const large = new Blob([values.schema ?? '']).size > MAX_BYTES, garbled = file && values.schema.includes('\ufffd');
       check(large ? {} : values);
       return {
         go: values.subject ? `Register under ${values.subject}` : 'Register schema',
         bad: !values.subject || !values.schema?.trim() ? 'Nothing was registered. It needs a subject and a schema.' : '',
-        ...large || garbled ? { hard: true, bad: large ? `The schema is too large. It may have ${MAX_BYTES} bytes.` : `${file} is not in UTF-8. Save it as that.` } : {},
+        ...large || garbled ? { hard: true, bad: large ? `The schema is too large. It may have ${MAX_BYTES} bytes.` : `${file} is not in UTF-8. Save it as UTF-8.` } : {},
         failed: verdict && !verdict.compatible && !large ? [verdict.sentence, ...verdict.reasons].join(' ') : '',
         text: verdict?.sentence ?? 'The schema is checked as you write. The values of the topic orders have the subject orders-value.',
       };

@@ -10,7 +10,7 @@ import { levels, modes } from '../schemas.js';
 const TAKE_OVER = 'This registry becomes the writer of the topic _schemas. Stop the other registry or the mirror first: two writers can give one id to two schemas.';
 
 export function open({ subject, ...before }) {
-  const select = (name, all, more = []) => html`<select name=${name}>${options([['', before[name] ? `Keep ${before[name]}` : 'Keep it'], ...Object.keys(all), ...subject ? [['DEFAULT', 'That of the registry']] : more])}</select>`;
+  const select = (name, all, more = []) => html`<select name=${name}>${options([['', before[name] ? `Keep ${before[name]}` : 'Unchanged'], ...Object.keys(all), ...subject ? [['DEFAULT', 'The registry’s default']] : more])}</select>`;
   openForm({
     title: `Settings of ${subject ?? 'the registry'}`,
     fields: () => html`${field('Compatibility', select('compatibility', levels))}${field('Mode', select('mode', modes, [['take', 'Take over from another registry']]))}`,

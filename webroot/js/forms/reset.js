@@ -56,23 +56,23 @@ export function open({ group = '', topic = '' }) {
   function picture() {
     const [reach, few] = reachOf(plan.rows.flatMap(row => [row.was, row.then]));
     return html`<div class="moves">${axis(reach, few)}
-      ${plan.rows.map((row, i) => html`${state?.topics?.length > 1 && row.topic !== plan.rows[i - 1]?.topic ? html`<p class="small clip">${row.topic}</p>` : nothing}${move(row, place(row.was, reach), place(row.then, reach))}`)}
+      ${plan.rows.map((row, i) => html`${state?.topics?.length > 1 && row.topic !== plan.rows[i - 1]?.topic ? html`<p class="small full-name">${row.topic}</p>` : nothing}${move(row, place(row.was, reach), place(row.then, reach))}`)}
       ${plan.partitions > plan.rows.length ? html`<p class="small quiet">and ${plural(plan.partitions - plan.rows.length, 'partition')} more</p>` : nothing}</div>`;
   }
 
   const move = (row, was, then) => html`<div class="move ${row.again < 0 ? 'past-it' : ''}" title=${`${row.topic}, partition ${row.partition}`}>${partition(row.partition)}<div class="track" ${css({ '--a': Math.min(was, then), '--b': Math.max(was, then), '--to': then, '--was': was })}><i></i><u></u><b></b></div><span class="num">${row.again < 0 ? '−' : '+'}${short(Math.abs(row.again))}</span></div>`;
 
   form = openForm({
-    title: 'Move a group',
+    title: 'Reset the offsets of a group',
     fields(values) {
       const chosen = values.topic ?? topic;
       const topics = [...new Set([...(state?.topics ?? []), ...(chosen ? [chosen] : [])])];
       const parts = [...new Set((state?.order ?? []).map(key => state.rows[key]).filter(row => row.topic === chosen).map(row => row.partition))];
       const to = values.to ?? 'time';
       return html`<div class="two">${field('Group', html`<input name="group" list="groups" autocomplete="off" spellcheck="false" value=${group}><datalist id="groups">${groups.map(name => html`<option value=${name}></option>`)}</datalist>`)}
-        ${field('Topic', html`<select name="topic">${options([['', 'all that it reads'], ...topics], chosen)}</select>`)}</div>
+        ${field('Topic', html`<select name="topic">${options([['', 'all'], ...topics], chosen)}</select>`)}</div>
         ${chosen && parts.length > 1 ? field('Partition', html`<select name="p">${options([['', 'all'], ...parts.map(String)], values.p ?? '')}</select>`) : nothing}
-        ${choice('to', 'Where to', [['start', 'Start'], ['time', 'Time'], ['shift', 'Back'], ['offset', 'Offset'], ['end', 'End']], 'time')}
+        ${choice('to', 'Reset to', [['start', 'Earliest'], ['time', 'Time'], ['shift', 'Shift'], ['offset', 'Offset'], ['end', 'Latest']], 'time')}
         ${labels[to] ? field(labels[to], html`<input name="n" type="number" step=${to === 'time' ? 'any' : 1} .defaultValue=${String(examples[to])}>`) : nothing}`;
     },
     say(values) {
@@ -80,12 +80,12 @@ export function open({ group = '', topic = '' }) {
       preview(values);
       const members = state?.members ?? 0;
       const name = values.group || 'the group';
-      const [what, rest] = plan ? effect(name, plan) : [values.group ? 'Looking at what that would change …' : 'Choose a group.', ''];
+      const [what, rest] = plan ? effect(name, plan) : [values.group ? 'Working out what would change …' : 'Choose a group.', ''];
       return {
-        go: `Move ${name}`,
+        go: `Reset the offsets of ${name}`,
         picture: plan?.rows.length ? picture() : nothing,
         text: html`<b>${what}</b><br><span class="quiet">${rest}</span>`,
-        bad: failure || (members ? `${name} has ${plural(members, 'member')}. ${busy(members)}` : !values.group ? 'No group was moved. Choose one first.' : request(values) ? '' : `${name} was not moved. Fill in the number.`),
+        bad: failure || (members ? `${name} has ${plural(members, 'member')}. ${busy(members)}` : !values.group ? 'No offset was reset. Choose a group first.' : request(values) ? '' : 'No offset was reset. Fill in the number.'),
         hard: Boolean(failure) || members > 0,
         waits: Boolean(values.group && request(values)) && !plan && !failure,
       };
@@ -93,7 +93,7 @@ export function open({ group = '', topic = '' }) {
     async send(values) {
       await call('group.move', request(values));
       closeForm();
-      toast(`${values.group} is moved.`);
+      toast(`The offsets of ${values.group} are reset.`);
     },
     close() {
       stop();

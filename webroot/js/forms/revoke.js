@@ -19,7 +19,7 @@ export function open() {
     say: ({ user }) => ({
       go: `Remove ${user || 'user'}`,
       bad: user ? '' : 'No user was removed. It needs a name.',
-      text: `${user || 'The user'} loses ${losses()}. Its rules and quotas stay.`,
+      text: `${user || 'The user'} loses ${losses()}. Its ACLs and quotas stay.`,
     }),
     async send({ user }) {
       const { warning = '' } = await call('user.remove', { user });

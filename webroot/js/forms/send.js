@@ -22,7 +22,7 @@ export function open(query) {
     fields: values => html`
       ${two(field('Topic', html`<input name="topic" list="topics" autocomplete="off" spellcheck="false" value=${query.topic ?? ''}><datalist id="topics">${names.map(name => html`<option value=${name}></option>`)}</datalist>`),
         field('Key', html`<input name="key" autocomplete="off" spellcheck="false" placeholder="none" value=${query.key ?? ''}>`))}
-      ${choice('format', 'The value is', [['text', 'Text'], ['json', 'JSON'], ['schema', 'Schema'], ['hex', 'Hex'], ['number', 'Number'], ['none', 'Tombstone']], 'text')}
+      ${choice('format', 'Value format', [['text', 'Text'], ['json', 'JSON'], ['schema', 'Schema'], ['hex', 'Hex'], ['number', 'Number'], ['none', 'Tombstone']], 'text')}
       ${two(field('Key as', html`<select name="keyFormat">${options(['text', 'schema', 'hex', ...numberFormats], 'text')}</select>`),
         field('Partition', html`<select name="partition">${options([['', values.key ? 'by key' : 'any'], ...Array.from({ length: Math.min(topic?.partitions ?? 0, 1000) }, (_, p) => [String(p), String(p)])], '')}</select>`))}
       ${values.keyFormat === 'schema' ? schemaFields('key', values.topic) : nothing}
@@ -33,8 +33,8 @@ export function open(query) {
       <fieldset class="heads"><legend>Headers</legend><ul>${Array.from({ length: headers }, (_, i) => html`<li class="two">${field('Name', html`<input name=${`name${i}`} autocomplete="off">`)}${field('Value', html`<input name=${`header${i}`} autocomplete="off">`)}</li>`)}</ul>
         <button class="btn tiny" type="button" @click=${addHeader}>Add header</button></fieldset>
       <label class="check"><input type="checkbox" name="placeholders"> Replace {n} with the record’s number</label>
-      ${choice('often', 'How often', [['once', 'Once'], ['again', 'Again and again']], 'once')}
-      ${values.often === 'again' ? two(field('Each second', html`<input name="rate" type="number" min="1" max=${MOST_A_SECOND} value="5">`), field('Times', html`<input name="times" type="number" min="1" max=${MOST_AT_ONCE} value="1000">`)) : nothing}`,
+      ${choice('often', 'How often', [['once', 'Once'], ['again', 'Repeatedly']], 'once')}
+      ${values.often === 'again' ? two(field('Records a second', html`<input name="rate" type="number" min="1" max=${MOST_A_SECOND} value="5">`), field('Records in total', html`<input name="times" type="number" min="1" max=${MOST_AT_ONCE} value="1000">`)) : nothing}`,
     say(values) {
       find(values.topic);
       const bad = wrong(values), again = values.often === 'again';
@@ -64,7 +64,7 @@ export function open(query) {
     if (!name) return 'The record was not written. Choose a topic.';
     if (topic === null) return `The record was not written. There is no topic ${name}.`;
     if (topic?.mirror) return `The record was not written. ${name} is mirrored, and read-only until it is promoted.`;
-    if (format === 'json' && !read(placeholders ? value.replaceAll('{n}', '1') : value)) return 'The record was not written. The value is no JSON.';
+    if (format === 'json' && !read(placeholders ? value.replaceAll('{n}', '1') : value)) return 'The record was not written. The value is not valid JSON.';
     if (format === 'hex' && !/^(0x)?([\da-f]{2}\s*)*$/i.test(value.trim())) return 'The record was not written. Hex has two digits for each byte.';
     if (often === 'again' && !(rate >= 1 && rate <= MOST_A_SECOND)) return `Nothing was written. This form sends 1 to ${count(MOST_A_SECOND)} records a second.`;
     if (often === 'again' && !(times >= 1 && times <= MOST_AT_ONCE)) return `Nothing was written. This form sends 1 to ${count(MOST_AT_ONCE)} records.`;

@@ -9,10 +9,10 @@ export function open({ subject = '', version }) {
   const what = ({ which }) => `${which ? `version ${which}` : 'all versions'} of ${subject}`;
   openForm({
     title: `Delete from ${subject}`,
-    fields: () => html`${choice('which', 'What', [...version ? [[version, `Version ${version}`]] : [], ['', 'All versions']], version ?? '')}${choice('permanent', 'How', [['', 'Softly'], ['yes', 'For good']], '')}`,
+    fields: () => html`${choice('which', 'Versions', [...version ? [[version, `Version ${version}`]] : [], ['', 'All versions']], version ?? '')}${choice('permanent', 'Deletion', [['', 'Soft'], ['yes', 'Permanent']], '')}`,
     say: values => ({
-      go: `Delete ${what(values)}${values.permanent ? ' for good' : ''}`,
-      text: values.permanent ? 'Records with such a schema can become unreadable. This can’t be undone.' : 'Records stay readable. Producers that look such a schema up don’t find it.',
+      go: `Delete ${what(values)}${values.permanent ? ' permanently' : ''}`,
+      text: values.permanent ? 'Records with such a schema can become unreadable. This can’t be undone.' : 'Records stay readable. Producers can no longer look up the deleted schemas.',
     }),
     async send(values) {
       await call('schema.delete', { subject, version: values.which || undefined, permanent: Boolean(values.permanent) });

@@ -16,7 +16,7 @@ export function open() {
       go: known.includes(user) ? `Change the password of ${user}` : user ? `Add ${user}` : 'Add user',
       bad: !user ? 'No user was added. It needs a name.' : !password ? `${user} was not added. It needs a password.` : '',
       text: known.includes(user) ? `${user} exists and gets this password.${gap('internals') ? '' : ' Its sessions on this page end.'}`
-        : `${user || 'The user'} can log in with SCRAM${gap('internals') ? '' : ', and on this page'}. What it may do is decided by the rules.`,
+        : `${user || 'The user'} can log in with SCRAM${gap('internals') ? '' : ', and on this page'}. ACLs decide what the user may do.`,
     }),
     async send({ user, password }) {
       await call('user.set', { user, password });

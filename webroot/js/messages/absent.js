@@ -40,7 +40,7 @@ export function gaps(name, query, found, isEmpty) {
     ${found.misfit ? note('warn', 'Records that don’t fit the chosen schema are shown and searched as bytes.', found.misfit) : nothing}
     ${found.registry ? note('warn', 'Some records are shown and searched as bytes, because their schema is missing.', found.registry) : nothing}
     ${holds ? note(lasts ? 'warn' : '', heldBack(found), holders(found), uncommitted(name, query)) : nothing}
-    ${query.isolation === 'read_uncommitted' ? note('', 'Records of open and aborted transactions are included.', 'Consumers of committed records don’t get them.') : nothing}`;
+    ${query.isolation === 'read_uncommitted' ? note('', 'Records of open and aborted transactions are included.', 'Consumers with read_committed don’t get them.') : nothing}`;
 }
 
 /** In the place of a list without rows. */
@@ -54,11 +54,11 @@ export function whyEmpty(name, topic, query, found) {
     const limited = query.from || query.until || query.offset || query.p || held || offline.length;
     return empty(`No record ${wanted}.`, limited ? `${plural(records, 'record')} of this range ${records === 1 ? 'was' : 'were'} searched; the topic can have others.` : `All ${count(records)} were searched.`, '', all);
   }
-  if (total) return empty('No record is left in this range.', `Its ${plural(total, 'offset')} ${total === 1 ? 'is' : 'are'} markers of transactions, ${query.isolation === 'read_uncommitted' ? '' : 'aborted records, '}or removed by compaction.`, '', query.isolation === 'read_uncommitted' ? nothing : uncommitted(name, query));
+  if (total) return empty('No record is left in this range.', `Its ${plural(total, 'offset')} ${total === 1 ? 'is' : 'are'} transaction markers, ${query.isolation === 'read_uncommitted' ? '' : 'aborted records, '}or removed by compaction.`, '', query.isolation === 'read_uncommitted' ? nothing : uncommitted(name, query));
   const others = offline.length ? html` ${withoutLeader(offline)}` : nothing;
   if (held) return empty(heldBack(found), html`${holders(found)}${others}`, '', [uncommitted(name, query), manual('dashboard#transactions')]);
   if (offline.length) return empty(withoutLeader(offline), `The list fills when a leader is elected; the page Doctor names the cause.${query.p || offline.length === topic.partitions ? '' : ' The other partitions have no records in this range.'}`, '', [query.p ? all : nothing, manual('troubleshooting#a-partition-has-no-leader')]);
-  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'Others are outside of it.' : topic.records === undefined || topic.partial ? '' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
+  if (query.from || query.until || query.offset || query.p) return empty('There are no records in this range.', topic.records ? 'The topic has records outside this range.' : topic.records === undefined || topic.partial ? '' : deleted ? 'All records were deleted, by retention or on request.' : 'The topic is empty.', '', all);
   if (deleted) return send('All records were deleted.', `Retention or a request has removed ${plural(deleted, 'offset')}. Send a new record from here, or from a terminal:`);
   return send('Send a first record.', 'From here, or from a terminal:');
 }

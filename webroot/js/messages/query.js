@@ -1,6 +1,7 @@
 // The address of the Messages page, and the form that changes it.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
-import { count, zone } from '../format.js';
+import { count, moment, zone } from '../format.js';
+import { icon } from '../parts.js';
 import { addressOf, withQuery } from '../topic.js';
 
 const MOST_CHOICES = 200;
@@ -50,22 +51,37 @@ export function queryIn(form, before, tail) {
 const text = (label, name, value, hint, kind = 'grow') => html`<label class="field ${kind}"><span>${label}</span><input name=${name} placeholder=${hint} size="10" autocomplete="off" spellcheck="false" .value=${value ?? ''}></label>`;
 const select = (label, name, list, value = '') => html`<label class="field"><span>${label}</span><select name=${name} data-at-once>${list.map(one => (Array.isArray(one) ? one : [one, one])).map(([id, words]) => html`<option value=${id} .selected=${id === value}>${words}</option>`)}</select></label>`;
 
-/** `where` is the choice under “From”. `on` has `search(form, tail)`, and `where(choice)`. */
-export function searchForm(topic, query, where, partitions, on) {
-  const tailing = isTail(query), schemas = ['key', 'value'].map(part => chosenName(query, part)).filter(Boolean).join(', ');
+/** The options of a query that differ from the defaults, in words. */
+export function applied(query) {
+  const named = (name, value) => value && `${name} ${value}`, time = text => ages.find(([age]) => age === text)?.[1] ?? (Number.isNaN(Date.parse(text)) ? text : moment(Date.parse(text)));
+  return [named('key', query.key), named('partition', query.p), named('from offset', query.offset), named('from', query.from && time(query.from)), named('before', query.until && time(query.until)),
+    named('filter', query.filter), named('columns', query.columns), named('keys as', query.keyFormat || chosenName(query, 'key')), named('values as', query.valueFormat || chosenName(query, 'value')),
+    query.isolation === 'read_uncommitted' && 'read_uncommitted'].filter(Boolean);
+}
+
+/** `where` is the choice under “From”, and `expanded` whether the options are shown. `on` has `search(form, tail)`, `where(choice)` and `expand(shown)`. */
+export function searchForm(topic, query, { where, expanded, partitions }, on) {
+  const tailing = isTail(query), chosen = applied(query);
   const changed = ({ target }) => (target.name === 'where' ? on.where(target.value) : 'atOnce' in target.dataset && on.search(target.form, tailing));
-  return html`<form class="bar query" role="search" @submit=${event => { event.preventDefault(); on.search(event.target, false); }} @change=${changed}>
-    <label class="field grow"><span>Contains</span><input data-search name="q" autocomplete="off" spellcheck="false" .value=${query.q ?? ''} aria-label="Text in key, value or headers"></label>
-    ${text('Key', 'key', query.key, 'any', '')}
-    <label class="field"><span>From</span><select name="where">${[...ages, ['time', 'a time …'], ['offset', 'an offset …']].map(([value, text]) => html`<option value=${value} ?selected=${value === where}>${text}</option>`)}</select></label>
+  return html`<form class="query" role="search" @submit=${event => { event.preventDefault(); on.search(event.target, false); }} @change=${changed} @invalid=${{ handleEvent: () => on.expand(true), capture: true }}>
+    <div class="bar first"><label class="field"><span>Contains</span><input data-search name="q" placeholder="any text" autocomplete="off" spellcheck="false" .value=${query.q ?? ''} aria-label="Text in key, value or headers"></label>
+      <button class="btn submit ${tailing ? '' : 'main'}" aria-label="Search">${icon('search')}<span>Search</span></button>
+      <button class="btn ${tailing ? 'main' : ''}" id="tail" type="button" aria-pressed=${tailing} @click=${event => on.search(event.target.form, !tailing)}>${tailing ? 'Stop tail' : 'Tail'}</button>
+      <button class="btn" id="options" type="button" aria-expanded=${expanded} @click=${() => on.expand(!expanded)}>Options</button></div>
+    ${chosen.length && !expanded ? html`<p class="applied small quiet">${chosen.join(' · ')} · <a href=${messagesAt(topic, { q: query.q, tail: query.tail })}>Clear options</a></p>` : nothing}
+    <div class="panel bar options" ?hidden=${!expanded}>${options(topic, query, where, partitions)}</div></form>`;
+}
+
+function options(topic, query, where, partitions) {
+  const schemas = ['key', 'value'].map(part => chosenName(query, part)).filter(Boolean).join(', ');
+  return html`${text('Key', 'key', query.key, 'any')}
+    <label class="field"><span>From</span><select name="where">${[...ages, ['time', 'a time …'], ['offset', 'an offset …']].map(([value, text]) => html`<option value=${value} .selected=${value === where}>${text}</option>`)}</select></label>
     ${where === 'time' ? html`<label class="field"><span>After, ${zone()}</span><input name="from" type="datetime-local" step="1" .value=${local(query.from)}></label><label class="field"><span>Before, ${zone()}</span><input name="until" type="datetime-local" step="1" .value=${local(query.until)}></label>` : nothing}
     ${where === 'offset' ? html`<label class="field"><span>Offset</span><input name="offset" inputmode="numeric" pattern="[0-9]*" size="10" .value=${query.offset ?? ''}></label>` : nothing}
     <label class="field"><span>Partition</span>${partitions > MOST_CHOICES ? html`<input name="p" inputmode="numeric" size="6" placeholder=${`all ${count(partitions)}`} .value=${query.p ?? ''}>`
-      : html`<select name="p"><option value="">all ${partitions}</option>${Array.from({ length: partitions }, (_, p) => html`<option ?selected=${String(p) === query.p}>${p}</option>`)}</select>`}</label>
-    <button class="btn ${tailing ? '' : 'main'}">Search</button>
-    <button class="btn ${tailing ? 'main' : ''}" id="tail" type="button" aria-pressed=${tailing} @click=${event => on.search(event.target.form, !tailing)}>${tailing ? 'Stop tail' : 'Tail'}</button>
+      : html`<select name="p"><option value="" .selected=${!query.p}>all ${partitions}</option>${Array.from({ length: partitions }, (_, p) => html`<option .selected=${String(p) === query.p}>${p}</option>`)}</select>`}</label>
+    ${select('Isolation', 'isolation', [['', 'read_committed'], 'read_uncommitted'], query.isolation)}
     <div class="bar second">${text('Filter', 'filter', query.filter, 'value.status = FAILED and value.amount > 100', 'grow most')}${text('Columns', 'columns', query.columns, 'value.status, headers.source')}</div>
     <div class="bar second">${select('Keys as', 'keyFormat', formats, query.keyFormat)}${select('Values as', 'valueFormat', formats, query.valueFormat)}
-      ${select('Records', 'isolation', [['', 'committed'], ['read_uncommitted', 'also uncommitted']], query.isolation)}
-      <a class="btn chosen" href=${withQuery('#decode', { topic })}><span>${schemas ? `Schema: ${schemas}` : 'Choose a schema'}</span></a></div></form>`;
+      <a class="btn chosen" href=${withQuery('#decode', { topic })}><span>${schemas ? `Schema: ${schemas}` : 'Choose a schema'}</span></a></div>`;
 }

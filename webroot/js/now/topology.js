@@ -2,7 +2,7 @@
 import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { chaos, remaining } from '../dock.js';
 import { now } from '../feed.js';
-import { ago, count, plural, size } from '../format.js';
+import { ago, count, plural, short, size } from '../format.js';
 import { gap, isRestricted } from '../gaps.js';
 import { css, empty, manual, ring, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
@@ -25,11 +25,14 @@ const cell = (topic, index, letter) => html`<span class="cell ${copies[letter][0
 /** Topics keep their places when one is created or deleted. */
 const byName = topics => Object.entries(topics).sort(([a], [b]) => (a < b ? -1 : 1));
 
+/** A long name wraps after a dot. */
+const breakable = name => name.split(/(?<=\.)/).map(part => html`${part}<wbr>`);
+
 function topicMap(name, topic) {
-  if (topic.cells !== undefined) return html`<div><h3 title=${name}>${name}</h3><div class="cells">${[...topic.cells].map((letter, index) => cell(name, index, letter))}</div></div>`;
+  if (topic.cells !== undefined) return html`<div><h3>${breakable(name)}</h3><div class="cells">${[...topic.cells].map((letter, index) => cell(name, index, letter))}</div></div>`;
   const all = topic.leads + topic.follows;
   const unwell = Object.entries(topic.unwell);
-  return html`<div class="tbar"><h3 title=${name}>${name}</h3><span class="split" title="leads ${topic.leads}, follows ${topic.follows}" ${css({ '--x': all ? topic.leads / all : 0 })}>${all ? html`<i></i>` : nothing}</span><span class="n">${count(all)}</span>
+  return html`<div class="tbar"><h3>${breakable(name)}</h3><span class="split" title="leads ${topic.leads}, follows ${topic.follows}" ${css({ '--x': all ? topic.leads / all : 0 })}>${all ? html`<i></i>` : nothing}</span><span class="n">${count(all)}</span>
     ${unwell.length ? html`<div class="cells">${unwell.map(([index, letter]) => cell(name, index, letter))}${topic.more ? html`<span class="small quiet">+${count(topic.more)}</span>` : nothing}</div>` : nothing}</div>`;
 }
 
@@ -69,7 +72,7 @@ function row([id, node]) {
 function controller([id, node], term) {
   const what = node.level === 'fault' || node.level === 'bad' || node.since
     ? `${node.word}${node.since ? `, ${ago((now() - node.since) / 1000)} ago` : ''}`
-    : node.leads ? `leader${term ? `, term ${count(term)}` : ''}` : node.behind === undefined ? 'voter' : `voter, ${count(node.behind)} behind`;
+    : node.leads ? `active${term ? `, term ${count(term)}` : ''}` : node.behind === undefined ? 'voter' : `voter, lag ${short(node.behind)}`;
   return html`<button class="ctl ${node.leads ? 'leads' : ''} ${node.level === 'fault' ? 'down' : node.level === 'ok' || node.level === 'info' || node.level === 'warn' && !node.since ? '' : 'away'}" type="button" data-ctl=${id} aria-haspopup="menu">
     <span class="disc" aria-hidden="true">${node.leads ? '★' : id}</span><span><b>Controller ${id}</b><span class="what">${what}</span></span></button>`;
 }

@@ -1,6 +1,6 @@
 // The chart of the last 15 minutes: one bar for 5 seconds, in above the line and out below it.
 import { html, svg } from '/lib/lit-html/lit-html.js';
-import { megabytes, size } from '../format.js';
+import { count, megabytes, size } from '../format.js';
 
 const STEPS = 180;
 const HEIGHT = 38;
@@ -42,10 +42,10 @@ export function traffic({ in: inBytes, out: outBytes, p99, steps }) {
   return html`<section class="panel traffic" aria-label="Traffic in the last 15 minutes">
     ${one('In', html`<i class="key"></i>`, figure(inBytes))}
     ${one('Out', html`<i class="key out"></i>`, figure(outBytes))}
-    ${one('Produce p99', '', p99 ? [p99 < 100 ? p99.toFixed(1) : Math.round(p99), 'ms'] : ['–', 'ms'])}
+    ${one('Produce p99', '', p99 ? [p99 < 100 ? p99.toFixed(1) : count(p99), 'ms'] : ['–', 'ms'])}
     <figure class="chartbox">
       <svg class="chart" viewBox="0 0 1800 84" preserveAspectRatio="none" role="img" aria-label="Bytes in and out each second, in the last 15 minutes">${svg`<path class="in" d=${above}/><path class="out" d=${below}/><path class="zero" d="M0 42H1800" vector-effect="non-scaling-stroke"/>`}</svg>
-      <figcaption><span>15 min ago</span><span class="scale">${Object.values(steps).some(([a, b]) => a || b) ? `full height: ${size(scale)}/s` : ''}</span><span>now</span></figcaption>
+      <figcaption><span>15 min ago</span><span class="scale">${Object.values(steps).some(([a, b]) => a || b) ? `scale: ${size(scale)}/s` : ''}</span><span>now</span></figcaption>
     </figure>
   </section>`;
 }

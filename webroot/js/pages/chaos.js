@@ -10,17 +10,17 @@ export const title = 'Chaos';
 
 /** Kinds of faults: name, the command for a node, and what happens. `needs` is what a node must have for it; `destroys` limits it to a demo's brokers. */
 const kinds = {
-  kill: { name: 'Kill', say: node => `Kill ${node}`, what: 'SIGKILL: memory is lost, then it starts again from its disk.', needs: 'processes', out: true },
-  pause: { name: 'Pause', say: node => `Pause ${node}`, what: 'The process stops answering and keeps its memory.', needs: 'processes', out: true },
-  fence: { name: 'Fence', say: node => `Fence ${node}`, what: 'It sends no heartbeats and hears nothing new; clients are still served.', out: true },
-  'cut-link': { name: 'Cut links', say: node => `Cut the links of ${node}`, what: 'Nothing passes between it and the other nodes.', link: true, out: true },
-  'slow-link': { name: 'Slow links', say: node => `Slow the links of ${node}`, what: 'Everything between it and the other nodes is 200 ms late.', link: true },
+  kill: { name: 'Kill', say: node => `Kill ${node}`, what: 'The process gets SIGKILL, and restarts when the fault ends.', needs: 'processes', out: true },
+  pause: { name: 'Pause', say: node => `Pause ${node}`, what: 'The process gets SIGSTOP: it stops answering, and keeps its memory.', needs: 'processes', out: true },
+  fence: { name: 'Fence', say: node => `Fence ${node}`, what: 'The node sends no heartbeats and gets no new metadata, but still answers clients.', out: true },
+  'cut-link': { name: 'Cut links', say: node => `Cut the links of ${node}`, what: 'All traffic between this node and the other nodes is blocked.', link: true, out: true },
+  'slow-link': { name: 'Slow links', say: node => `Slow the links of ${node}`, what: 'Traffic between this node and the other nodes is delayed by 200 ms.', link: true },
   'slow-disk': { name: 'Slow disk', say: node => `Slow the disk of ${node}`, what: 'Each write takes 300 ms longer.' },
   'full-disk': { name: 'Fill disk', say: node => `Fill the disk of ${node}`, what: 'New records are refused as if no space were left.' },
   'hang-disk': { name: 'Hang disk', say: node => `Hang the disk of ${node}`, what: 'Writes and syncs block. The node notices that after 15 s, and recovers a minute after the fault.', out: true, usualSeconds: 30 },
   'lose-disk': { name: 'Lose disk', say: node => `Lose the disk of ${node}`, what: 'The broker is killed, and its files are deleted. It starts empty, and copies its replicas again.', expect: 'Records without another replica are lost.', needs: 'processes', destroys: true },
   'damage-record': { name: 'Damage record', say: node => `Damage a record of ${node}`, what: 'A bit flips in a segment file. A scrub finds the batch, and the broker repairs it from another replica.', needs: 'processes', destroys: true, once: true },
-  election: { name: 'Force election', say: () => 'Force an election', what: 'The controllers’ leader steps down; the others vote.', needs: 'active', once: true },
+  election: { name: 'Force election', say: () => 'Force an election', what: 'The active controller steps down, and the controllers elect a new leader.', needs: 'active', once: true },
 };
 const durations = [[5, '5 s'], [10, '10 s'], [30, '30 s'], [60, '1 min'], [0, 'Until undo']];
 const DRAW_MS = 250;
@@ -54,7 +54,7 @@ export function open(main, { query }) {
     return can(kind, one) ? kind : Object.keys(kinds).find(id => can(id, one)) ?? kind;
   }
 
-  const small = one => one.lost ? 'no answer' : one.role === 'controller' ? (one.active ? '★ leader' : 'voter') : `leads ${one.leads}${one.active ? ' ★' : ''}`;
+  const small = one => one.lost ? one.silent ? 'no answer' : 'older release' : one.role === 'controller' ? (one.active ? '★ active' : 'voter') : `leads ${one.leads}${one.active ? ' ★' : ''}`;
 
   function form() {
     const [name, one] = target() ?? [];
@@ -64,18 +64,18 @@ export function open(main, { query }) {
     const possible = can(id, one);
     const usual = one.role === 'controller' ? 'Expect no change for clients.' : chosen.out ? 'Expect new leaders, and no lost record with acks=all.' : chosen.once ? 'Expect no change for clients.' : 'Expect slower answers and no lost record.';
     return html`<form class="panel breaker" @submit=${event => begin(event, name, id, one)}><header><h2>Break something</h2></header><div class="pad">
-      <fieldset><legend>What</legend><div class="targets">${nodes().sort(([, a], [, b]) => (a.role === b.role ? a.id - b.id : a.role === 'controller' ? -1 : 1)).map(([value, each]) => html`
+      <fieldset><legend>Node</legend><div class="targets">${nodes().sort(([, a], [, b]) => (a.role === b.role ? a.id - b.id : a.role === 'controller' ? -1 : 1)).map(([value, each]) => html`
         <label class="pick ${each.role === 'controller' ? 'ctlr' : 'brk'}"><input type="radio" name="node" .checked=${value === name} ?disabled=${Boolean(each.lost)} @change=${() => { node = value; refused = ''; draw(); }}><span><b>${each.name}</b><small>${small(each)}</small></span></label>`)}</div></fieldset>
-      <fieldset><legend>How</legend><div class="kinds">${Object.entries(kinds).map(([value, each]) => html`
+      <fieldset><legend>Fault</legend><div class="kinds">${Object.entries(kinds).map(([value, each]) => html`
         <label class="pick"><input type="radio" name="kind" .checked=${value === id} ?disabled=${!can(value, one)} @change=${() => { kind = value; seconds = each.usualSeconds ?? seconds; refused = ''; draw(); }}><span><b>${each.name}</b></span></label>`)}</div>
         <div class="explain" role="status"><p>${refused ? note('bad', ...sentences(refused)) : html`${chosen.what} ${chosen.link ? nothing : chosen.expect ?? usual}`}</p>${chosen.link && !refused ? links(name) : nothing}</div></fieldset>
-      ${chosen.once ? nothing : html`<fieldset><legend>For how long</legend><div class="seg fill" role="group" aria-label="For how long">${durations.map(([value, text]) => html`<button type="button" aria-pressed=${value === seconds} @click=${() => { seconds = value; draw(); }}>${text}</button>`)}</div></fieldset>`}
+      ${chosen.once ? nothing : html`<fieldset><legend>Duration</legend><div class="seg fill" role="group" aria-label="Duration">${durations.map(([value, text]) => html`<button type="button" aria-pressed=${value === seconds} @click=${() => { seconds = value; draw(); }}>${text}</button>`)}</div></fieldset>`}
       <button class="btn break main" id="go" ?disabled=${busy || !possible || !connection.live}>${chosen.say(label)}${long}</button>
       ${nodes().some(([, each]) => each.processes) ? nothing : html`<p class="small quiet">Killing, pausing and destroying data need <code>gofka demo</code>.</p>`}</div></form>`;
   }
 
   const links = name => html`<label class="field tinyfield"><span>To</span><select aria-label="Links to" @change=${event => { other = event.target.value; }}><option value="">all nodes</option>${nodes().filter(([value]) => value !== name).map(([value, each]) => html`<option value=${value} ?selected=${value === other}>${lower(each.name)}</option>`)}</select></label>
-    <label class="field tinyfield"><span>Way</span><select aria-label="Direction" @change=${event => { way = event.target.value; }}>${[['both', 'both'], ['out', 'only out'], ['in', 'only in']].map(([value, text]) => html`<option value=${value} ?selected=${value === way}>${text}</option>`)}</select></label>`;
+    <label class="field tinyfield"><span>Direction</span><select aria-label="Direction" @change=${event => { way = event.target.value; }}>${[['both', 'both'], ['out', 'outgoing'], ['in', 'incoming']].map(([value, text]) => html`<option value=${value} ?selected=${value === way}>${text}</option>`)}</select></label>`;
 
   async function command(name, body) {
     busy = true;
@@ -103,9 +103,12 @@ export function open(main, { query }) {
     if (faults.length) {
       const last = faults.reduce((a, b) => (remaining(b).left > remaining(a).left ? b : a)), rest = remaining(last);
       return sentence('fault', faults.length === 1 ? `${last.text}, on purpose.` : `${plural(faults.length, 'fault')} at once, on purpose.`,
-        Number.isFinite(rest.left) ? `${faults.length === 1 ? 'The fault ends' : 'The last one ends'} in ${Math.ceil(rest.left)}\u00a0s.` : 'It stays so until you undo it.', html`<span class="slot">${ring(rest)}</span>`);
+        Number.isFinite(rest.left) ? `${faults.length === 1 ? 'The fault ends' : 'The last fault ends'} in ${Math.ceil(rest.left)}\u00a0s.` : 'The fault lasts until you undo it.', html`<span class="slot">${ring(rest)}</span>`);
     }
-    if (!story) return sentence('ok', 'Nothing is broken.', state.allowed ? 'Pick a node and a fault; the cluster writes down how it recovers.' : 'Faults are switched off.');
+    const silent = nodes().filter(([, one]) => one.silent).map(([, one]) => one.name);
+    // A finished story doesn't know what has happened since.
+    if (silent.length && (!story || story.outcome)) return sentence('warn', silent.length === 1 ? `${silent[0]} doesn’t answer.` : `${count(silent.length)} nodes don’t answer.`, 'No injected fault is running.');
+    if (!story) return sentence('ok', 'Nothing is broken.', state.allowed ? 'Pick a node and a fault, and watch how the cluster recovers.' : 'Faults are switched off.');
     return sentence(levels[story.outcome] ?? 'warn', story.said, story.rest);
   }
 
@@ -114,7 +117,7 @@ export function open(main, { query }) {
 
   // ---- the story
 
-  const figure = (name, value, unit, kindOf = '') => html`<div><dt>${name}</dt><dd class=${value === undefined ? 'wait' : kindOf}>${value === undefined ? '–' : html`${value}${unit ? html` <small>${unit}</small>` : nothing}`}</dd></div>`;
+  const figure = (name, value, unit, kindOf = '', remark = '') => html`<div><dt>${name}</dt><dd class=${value === undefined ? 'wait' : kindOf}>${value === undefined ? '–' : html`${value}${unit ? html` <small>${unit}</small>` : nothing}`}</dd><dd class="remark">${value === undefined ? '' : remark}</dd></div>`;
   const secondsOf = ms => (ms === undefined ? undefined : (ms / 1000).toFixed(1));
 
   /** A finished story in which no node was broken has no times. */
@@ -123,7 +126,7 @@ export function open(main, { query }) {
   function figures(story) {
     const f = story?.figures ?? {};
     return html`<dl class="figures">${hasTimes(story) ? html`${figure('Noticed after', secondsOf(f.noticed), 's')}${figure('New leaders after', secondsOf(f.leaders), 's')}${figure('All in sync after', secondsOf(f.full), 's')}` : nothing}
-      ${figure('Records lost', f.lost === undefined ? undefined : count(f.lost), '', story?.outcome === 'lost' ? 'bad' : 'good')}${figure('p99 meanwhile', f.p99 ? count(f.p99) : undefined, f.p99Before ? `ms, before ${count(Math.max(1, f.p99Before))}` : 'ms')}</dl>`;
+      ${figure('Records lost', f.lost === undefined ? undefined : count(f.lost), '', story?.outcome === 'lost' ? 'bad' : 'good', 'of those checked')}${figure('Worst produce p99', f.p99 ? count(f.p99) : undefined, 'ms', '', f.p99Before ? `before: ${count(Math.max(1, f.p99Before))} ms` : '')}</dl>`;
   }
 
   const linesOf = story => Object.values(story?.lines ?? {});
@@ -157,21 +160,21 @@ export function open(main, { query }) {
       ${rows.map(([at, value]) => html`<tr><td class="num t">${(at / 1000).toFixed(1)}</td><td class="num t">${count(value)}</td><td>${story.faults.some(([begun, ended = Infinity]) => at >= begun && at < ended) ? 'runs' : ''}</td></tr>`)}</tbody></table></div>`;
   }
 
-  const lines = story => html`<ol class="story" aria-live="polite">${linesOf(story).length ? linesOf(story).map((line, i) => html`<li><span class="no ${line.level}">${i + 1}</span><time>${(line.at / 1000).toFixed(1)}&nbsp;s</time><span>${line.text}</span></li>`)
+  const lines = story => html`<ol class="story" tabindex="0" aria-live="polite">${linesOf(story).length ? linesOf(story).map((line, i) => html`<li><span class="no ${line.level}">${i + 1}</span><time>${(line.at / 1000).toFixed(1)}&nbsp;s</time><span>${line.text}</span></li>`)
     : html`<li class="later"><span class="no">1</span><time>0.0&nbsp;s</time><span>The first line appears when you break something.</span></li>`}</ol>`;
 
   function save(story) {
     const f = story.figures, known = (value, unit) => (value === undefined ? '–' : `${value} ${unit}`.trim());
     const text = [`${story.title}, ${new Date(story.at).toISOString()}`, '', `${story.said} ${story.rest}`, '',
       ...(hasTimes(story) ? [`Noticed after       ${known(secondsOf(f.noticed), 's')}`, `New leaders after   ${known(secondsOf(f.leaders), 's')}`, `All in sync after   ${known(secondsOf(f.full), 's')}`] : []),
-      `Records lost        ${known(f.lost, '')}`, `p99 meanwhile       ${known(f.p99, 'ms')}, before ${f.p99Before} ms`, '',
+      `Records lost        ${known(f.lost, '')}`, `Worst produce p99   ${known(f.p99, 'ms')}, before ${f.p99Before} ms`, '',
       ...linesOf(story).map((line, i) => `${String(i + 1).padStart(3)}  ${(line.at / 1000).toFixed(1).padStart(7)} s  ${line.text}`), ''].join('\n');
     const link = document.createElement('a');
     link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
     link.download = `gofka-${new Date(story.at).toISOString().slice(0, 19).replaceAll(':', '')}.txt`;
     link.click();
     URL.revokeObjectURL(link.href);
-    toast('The story is saved as a text file.');
+    toast('The report is saved as a text file.');
   }
 
   function toggle() {
@@ -185,16 +188,16 @@ export function open(main, { query }) {
     ${figures(story)}${table && story ? numbers(story) : curve(story)}${lines(story)}</section>`;
 
   const earlier = () => Object.entries(state.earlier).sort(([, a], [, b]) => b.at - a.at);
-  const outcomes = { recovered: ['ok', 'recovered, no checked record lost'], unchecked: ['ok', 'recovered'], lost: ['bad', 'records lost'], broken: ['bad', 'not recovered'] };
+  const outcomes = { recovered: ['ok', 'no checked record lost'], unchecked: ['info', 'over, records not checked'], lost: ['bad', 'records lost'], broken: ['bad', 'not recovered'] };
 
   const page = () => html`
     <section class="hero">${head()}<div class="bar actions"><button class="btn ${Object.keys(chaos.faults).length ? 'break main' : ''}" type="button" id="undo" ?disabled=${!Object.keys(chaos.faults).length || !connection.live} @click=${undoAll}>Undo all</button></div></section>
-    ${state.allowed ? nothing : html`<p class="note warn"><span><b>Faults are switched off here.</b> Set <code>chaos.enabled: true</code> in the node’s file. Killing and pausing need <code>gofka demo</code>. ${manual('dashboard#break-it-on-purpose')}</span></p>`}
-    <div class="cols left">${state.allowed ? form() : html`<section class="panel"><header><h2>Break something</h2></header><p class="pad quiet">No node of this cluster may be broken.</p></section>`}${recovery(state.story)}</div>
-    <section class="panel"><header><h2>Ready scenarios</h2><span class="quiet small push pr">also <code>gofka chaos run leader-kill</code></span></header>
+    ${state.allowed ? nothing : html`<p class="note warn"><span><b>Faults are switched off here.</b> Set <code>chaos.enabled: true</code> in the node’s configuration. Killing and pausing need <code>gofka demo</code>. ${manual('dashboard#break-it-on-purpose')}</span></p>`}
+    <div class="cols left"><div class="stack">${state.allowed ? form() : html`<section class="panel"><header><h2>Break something</h2></header><p class="pad quiet">No node of this cluster may be broken.</p></section>`}
+    <section class="panel"><header><h2>Ready scenarios</h2><span class="quiet small push pr">also <code>gofka chaos run</code></span></header>
       <ul class="scenes">${scenarios.map(([word, scene]) => html`<li title=${scene.meaning}><span>${scene.title}</span><button class="btn tiny" type="button" ?disabled=${busy || !state.allowed || !connection.live} aria-label="Run: ${scene.title}" @click=${() => command('scenarios.run', { scenario: word })}>Run</button></li>`)}</ul></section>
-    ${earlier().length > 1 ? html`<section class="panel"><header><h2>Earlier stories</h2></header><ul class="tales">${earlier().map(([id, tale]) => html`<li><a href="/chaos?story=${encodeURIComponent(id)}" aria-current=${state.story?.id === id ? 'true' : nothing}>${tale.title}</a> <span class="quiet">${moment(tale.at)}</span>
-      <span class="state ${(outcomes[tale.outcome] ?? ['info'])[0]}">${(outcomes[tale.outcome] ?? ['', 'is being written'])[1]}</span></li>`)}</ul></section>` : nothing}`;
+    ${earlier().length > 1 ? html`<section class="panel"><header><h2>Earlier reports</h2></header><ul class="tales">${earlier().map(([id, tale]) => html`<li><a href="/chaos?story=${encodeURIComponent(id)}" aria-current=${state.story?.id === id ? 'true' : nothing}>${tale.title}</a> <span class="quiet">${moment(tale.at)}</span>
+      <span class="state ${(outcomes[tale.outcome] ?? ['info'])[0]}">${(outcomes[tale.outcome] ?? ['', 'in progress'])[1]}</span></li>`)}</ul></section>` : nothing}</div>${recovery(state.story)}</div>`;
 
   return () => {
     stop();

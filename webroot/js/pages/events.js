@@ -11,7 +11,7 @@ export const title = 'Events';
 
 /** How far back the line of time goes: seconds, name, and the words below it. */
 const reaches = [[900, '15 min', ['15 min', '10 min', '5 min']], [3600, '1 h', ['1 h', '40 min', '20 min']], [86_400, '1 day', ['1 day', '16 h', '8 h']]];
-const subjects = { '': 'everything', faults: 'faults on purpose', partitions: 'partitions', nodes: 'nodes', clients: 'clients and groups', settings: 'topics and settings' };
+const subjects = { '': 'everything', faults: 'injected faults', partitions: 'partitions', nodes: 'nodes', clients: 'clients and groups', settings: 'topics and settings' };
 const weight = { fault: 4, bad: 3, warn: 2, ok: 1, info: 0 };
 const cells = { L: 'lead', f: '', s: 'stale', x: 'gone', '-': 'none' };
 
@@ -151,7 +151,7 @@ export function open(main, { query }) {
 
   function flow(picture) {
     const topic = picture.flow ?? {};
-    if (!topic.topic) return html`<p class="pad quiet">${picture.seen === false ? 'Nobody watched then, so the traffic is not known.' : picture.records === undefined ? 'The traffic is not known.' : 'No records were sent.'}</p>`;
+    if (!topic.topic) return html`<p class="pad quiet">${picture.seen === false ? 'No dashboard was open then, so the traffic is not known.' : picture.records === undefined ? 'The traffic is not known.' : 'No records were sent.'}</p>`;
     return html`<div class="pad past"><p><b>${plural(topic.records, 'record')}</b> a second</p>
       <div class="axis">${[[0, 'now'], [1, '1 s'], [60, '1 min']].map(([seconds, text]) => html`<span ${css({ '--x': ageToX(seconds) })}>${text}</span>`)}</div>
       <div class="thin">${Object.entries(topic.partitions).map(([index, led]) => html`<div data-p=${index % 6}><span class="pn">${index}</span><i class=${led ? '' : 'lost'} title=${led ? 'has a leader' : 'has no leader'}></i></div>`)}
@@ -169,16 +169,16 @@ export function open(main, { query }) {
     // Nothing moves under the pointer: new events wait until it has left the list.
     if (!isHeld(main.querySelector('#list')) || rows.length < shownRows.length || at !== undefined || !shownRows.length) shownRows = rows;
     const current = at === undefined ? undefined : shownRows.find(event => event.at <= at);
-    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('Nothing like that happened.', 'Choose “everything” and clear the text to see all events.') : empty(gap('internals') ? 'No event was seen yet.' : 'Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.', '', manual('dashboard#events'))}</li>`;
+    return shownRows.length ? shownRows.map(event => row(event, current)) : html`<li>${about || word ? empty('No event matches the filter.', 'Choose “everything” and clear the text to see all events.') : empty(gap('internals') ? 'No event was seen yet.' : 'Nothing has happened yet.', 'Leaders that move, brokers that come and go, new topics and changed settings appear here.', '', manual('dashboard#events'))}</li>`;
   }
 
   function sentence(picture, end) {
     if (at === undefined) {
       const last = Math.max(0, ...all().map(event => event.at));
       if (gap('internals')) return health(picture.health?.level ?? 'unknown', last ? `No change was seen for ${span((end - last) / 1000)}.` : 'No change was seen yet.', 'Changes between two polls, or while no page is open, can be missing.');
-      return health(picture.health?.level ?? 'ok', last ? `Nothing has changed for ${span((end - last) / 1000)}.` : 'Nothing has changed yet.', 'Drag the line back to see the cluster as it was.');
+      return health(picture.health?.level ?? 'ok', last ? `Nothing has changed for ${span((end - last) / 1000)}.` : 'Nothing has changed yet.', 'Drag the marker back to see the cluster as it was.');
     }
-    const { level, said, rest } = picture.health ?? { said: 'This moment is on its way.', rest: '' };
+    const { level, said, rest } = picture.health ?? { said: 'Loading this moment.', rest: '' };
     return health(level, said, `That was at ${fullTime(at)}. ${rest}`);
   }
 

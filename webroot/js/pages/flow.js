@@ -4,7 +4,7 @@ import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { call, events, live, now, watch } from '../feed.js';
-import { ageToX, count, plural, span } from '../format.js';
+import { ageToX, count, plural, short, span } from '../format.js';
 import { drawFrame } from '../flow/frame.js';
 import { Life } from '../flow/life.js';
 import { measure } from '../flow/measure.js';
@@ -102,12 +102,12 @@ export function open(main, place) {
   }
 
   const nothingHere = () => (scene.topic ? html`${health(undefined, `There is no topic ${scene.topic}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href="/flow">Show another topic</a></div>`
-    : html`${health(undefined, 'Nothing flows yet.', 'Records are kept in topics, and there is none.')}<section class="panel">${empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>`);
+    : html`${health(undefined, 'Nothing flows yet.', 'The cluster has no topic.')}<section class="panel">${empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>`);
 
-  const page = () => html`<section class="hero">${sentence()}<div class="bar actions">
+  const page = () => html`<section class="hero">${sentence()}</section><div class="bar controls">
       <label class="field"><span>Topic</span><select aria-label="Topic" .value=${scene.topic} @change=${event => go(withQuery('/flow', { ...query, topic: event.target.value, key: '' }))}>${scene.topics.map(name => html`<option ?selected=${name === scene.topic}>${name}</option>`)}</select></label>
       <span class="seg" role="group" aria-label="Speed">${speeds.map(([key, name]) => html`<button type="button" aria-pressed=${key === (query.speed ?? '')} @click=${() => set({ speed: key })}>${name}</button>`)}</span>
-      <button class="btn" type="button" ?disabled=${!live.paused} title="While paused; also with the key ." @click=${step}>Step</button></div></section>
+      <button class="btn" id="step" type="button" ?disabled=${!live.paused} title="While paused; also with the key ." @click=${step}>Step</button></div>
     <section class="panel stage ${query.table ? 'tabled' : ''}" aria-label="Records on their way from producers through the partitions to the groups"><canvas aria-hidden="true"></canvas>
       ${side('from', 'Producers', 'producer', scene.writers, writer)}
       <div class="mid"><div class="axis" aria-hidden="true">${marks.map(([age, name]) => html`<span ${css({ '--x': ageToX(age).toFixed(4) })}>${name}</span>`)}</div><div class="lanes">${brokers()}</div></div>
@@ -126,8 +126,8 @@ export function open(main, place) {
     const level = order.some(p => scene.lanes[p].leader < 0) ? 'bad' : undefined;
     const rest = level ? 'A partition has no leader: nobody can write to it or read it.' : !known.length ? 'Nobody reads it now.'
       : !slow.length ? `${good === 1 ? `${known[0][0]} keeps up` : good === 2 ? 'Both groups keep up' : `All ${good} groups keep up`}.`
-      : `${good ? `${good === 1 ? 'One group keeps up' : `${good} groups keep up`}, ` : ''}${slow[0][0]} is ${span(slow[0][1].behind)} behind${slow.length > 1 ? `, ${slow.length - 1} more ${slow.length === 2 ? 'is' : 'are'} late` : ''}.`;
-    return health(level, rate ? `${topic} takes ${plural(rate, 'record')} a second.` : `Nobody writes to ${topic} now.`, html`${rest}${partitions > order.length ? html` <a href=${`/topics/${encodeURIComponent(topic)}?sort=state`}>${count(partitions - order.length)} more partitions</a>` : nothing}`);
+      : `${good ? `${good === 1 ? 'One group keeps up' : `${good} groups keep up`}, ` : ''}${slow[0][0]} is ${span(slow[0][1].behind)} behind${slow.length > 1 ? `, ${slow.length - 1} more ${slow.length === 2 ? 'is' : 'are'} behind` : ''}.`;
+    return health(level, rate ? `${topic} receives ${plural(rate, 'record')} a second.` : `Nobody writes to ${topic} now.`, html`${rest}${partitions > order.length ? html` <a href=${`/topics/${encodeURIComponent(topic)}?sort=state`}>${count(partitions - order.length)} more partitions</a>` : nothing}`);
   }
 
   // ---- producers and groups
@@ -152,9 +152,9 @@ export function open(main, place) {
     }
   }
 
-  const writer = (id, client) => html`<b title=${id}>${client.state ? html`<a href=${`#producer?id=${encodeURIComponent(id)}`}>${id}</a>` : id || 'without a name'}</b><span class="small">${count(client.rate)} a second</span>${client.state === 'failing' || client.state === 'waiting' ? html`<span class="small" title=${client.why}>${stateWord('warn', client.state)}</span>` : nothing}`;
+  const writer = (id, client) => html`<b>${client.state ? html`<a href=${`#producer?id=${encodeURIComponent(id)}`}>${id}</a>` : id || 'no client id'}</b><span class="small" title=${client.why || nothing}>${client.state === 'failing' || client.state === 'waiting' ? stateWord('warn', client.state) : `${short(client.rate)} a second`}</span>`;
 
-  const reader = (id, group) => html`<b title=${id}><i class="flag">${letters()[id]}</i><a href=${group.state ? `#group?id=${encodeURIComponent(id)}` : `/groups/${encodeURIComponent(id)}`}>${id}</a></b><span class="small">${group.behind === undefined ? '' : `${late(group)} behind`}</span>${stateWord(group.level, group.words)}`;
+  const reader = (id, group) => html`<b><i class="flag">${letters()[id]}</i><a href=${group.state ? `#group?id=${encodeURIComponent(id)}` : `/groups/${encodeURIComponent(id)}`}>${id}</a></b><span class="small">${group.behind === undefined ? '' : `${late(group)} behind`}</span>${stateWord(group.level, group.words)}`;
 
   /** A short name for each group: one letter, or more where that isn't enough. */
   function letters() {
@@ -193,8 +193,8 @@ export function open(main, place) {
     }).sort((a, b) => (a[0] < b[0] ? -1 : 1)).map(([id, x, behind]) => html`<i class="flag" title=${`${id}, ${span(behind)} behind`} ${css({ '--x': x.toFixed(4) })}>${names[id]}</i>`);
   }
 
-  const table = () => html`<table><thead><tr><th>Partition</th><th>Leader</th><th class="num">Log end</th><th class="num">High watermark</th>${scene.readers.order.map(id => html`<th class="num clip" title=${id}>${id}</th>`)}</tr></thead>
-    <tbody>${scene.order.map(p => [p, scene.lanes[p]]).map(([p, one]) => html`<tr><td class="named"><span><span class="clip" title=${scene.topic}>${scene.topic}</span>-${p}</span></td><td>${one.leader < 0 ? 'none' : `★ broker ${one.leader}`}</td><td class="num">${one.end === undefined ? '–' : count(one.end)}</td><td class="num">${one.hw === undefined ? '–' : count(one.hw)}</td>
+  const table = () => html`<table><thead><tr><th>Partition</th><th>Leader</th><th class="num">Log end</th><th class="num">High watermark</th>${scene.readers.order.map(id => html`<th class="num full-name">${id}</th>`)}</tr></thead>
+    <tbody>${scene.order.map(p => [p, scene.lanes[p]]).map(([p, one]) => html`<tr><td class="named">${scene.topic}-${p}</td><td>${one.leader < 0 ? 'none' : `★ broker ${one.leader}`}</td><td class="num">${one.end === undefined ? '–' : count(one.end)}</td><td class="num">${one.hw === undefined ? '–' : count(one.hw)}</td>
       ${scene.readers.order.map(id => html`<td class="num">${one.groups[id] ? span(one.groups[id].behind) : '–'}</td>`)}</tr>`)}</tbody></table>`;
 
   // ---- time

@@ -7,8 +7,8 @@ import { go, keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
 import { gap } from '../gaps.js';
-import { axis, brief, late, reachOf, spark, stretch } from '../lag.js';
-import { advice, headline, standstillWord } from '../lag-cause.js';
+import { axis, brief, DAY, late, reachOf, spark, stretch } from '../lag.js';
+import { advice, headline, isUrgent, standstillWord } from '../lag-cause.js';
 import { empty, gapNotes, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
@@ -30,7 +30,7 @@ const SHORT_LIST = 10;
 const filters = [['', 'All'], ['behind', 'Behind'], ['ok', 'Keeping up'], ['idle', 'No members']];
 
 export function open(main, place) {
-  let query, list, group, chosen, named, listed, reveal, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing;
+  let query, list, group, chosen, named, listed, reveal, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing, ranking;
   const steady = new SteadyRows();
   const move = new GroupMove(() => draw());
   const application = new StreamsApp(() => draw());
@@ -44,8 +44,8 @@ export function open(main, place) {
     if (JSON.stringify(rest) !== listed) {
       listed = JSON.stringify(rest);
       stopList();
-      steady.release();
-      stopList = watch('groups', rest, next => { list = next; choose(); draw(); }, fail);
+      let isFirst = true;
+      stopList = watch('groups', rest, next => { if (isFirst) steady.release(); isFirst = false; list = next; choose(); draw(); }, fail);
     }
     choose();
     draw();
@@ -91,25 +91,32 @@ export function open(main, place) {
   }
 
   const page = () => html`<section class="hero">${gap('groups') && !group?.group ? health(undefined, chosen ? `Nothing is known of ${brief(chosen)}.` : 'The groups are not known.', gap('groups').kind === 'pending' ? gap('groups').why : '')
-      : !list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
+      : !list.groups && !chosen ? health(undefined, 'No consumer group yet.', 'A group appears when a consumer with a group.id connects.')
       : group?.group ? application.health() ?? headline(group) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
     ${gapNotes('groups', 'offsets')}
-    ${group?.group ? advice(group) : nothing}
+    ${group?.group && isUrgent(group) ? advice(group) : nothing}
     ${isLong() && named && group?.group ? html`<p><a class="btn" href=${withQuery('/groups', { ...query, p: '', tasks: '', find: '' })}>Back to the list of ${count(list.found)}</a></p>` : listing()}
     ${group?.group && (named || !isLong()) ? details() : nothing}`;
 
   const listing = () => html`${isLong() || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter('q', 'page')}></label>
       <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show, page: '' }))}>${name}</button>`)}</span></div>` : nothing}
-    <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
+    <section class="panel">${list.found ? table() : list.groups ? empty('No group matches the filter.', 'Change the filter, or show all groups.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
       : gap('groups') ? html`<p class="pad quiet">The brokers have listed no group.</p>` : empty('No group yet.', `${gap('chaos') ? 'Start' : 'Add one here, or start'} a consumer in a terminal:`, shellCommand`kcat -b ${bootstrap()} -G my-group TOPIC`, html`${gap('chaos') ? nothing : html`<a class="btn" href="#group">Add group</a>`}${manual('getting-started#continue-as-a-consumer-group')}`)}</section>
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
 
   const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}
-    <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${members()}${move.panel()}</div></div></div>`;
+    <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${move.panel()}${members()}${isUrgent(group) ? nothing : advice(group)}</div></div></div>`;
 
-  const table = () => html`<div class="scroll"><table class="glist groups"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Behind', 'num')}
-      <th class="ax">${axis()}</th>${column('records', 'Offsets', 'num')}<th>Last 15 min</th></tr></thead>
-    <tbody @click=${openRow}>${repeat(steady.arrange(list.order.map(name => ({ name, ...list.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, row)}</tbody></table></div>`;
+  const table = () => html`<div class="scroll"><table class="glist steady groups"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Time lag', 'num')}
+      <th class="ax">${axis(DAY, [0, 10, 600, DAY])}</th>${column('records', 'Offset lag', 'num')}<th>Last 15 min</th></tr></thead>
+    <tbody @click=${openRow}>${repeat(steady.arrange(list.order.map(name => ({ name, ...list.rows[name] })), row => row.name, hasSameRanking() || isHeld(main.querySelector('tbody'))), row => row.name, row)}</tbody></table></div>`;
+
+  /** The lags of groups that keep up overtake each other all the time, which is no reason to swap their rows. */
+  function hasSameRanking() {
+    const before = ranking;
+    ranking = JSON.stringify([list.order.map(name => (list.rows[name].words === 'keeping up' ? '' : name)), [...list.order].sort()]);
+    return ranking === before && (!query.sort || query.sort === 'records');
+  }
 
   const column = (key, name, kind = '') => html`<th class=${kind} aria-sort=${(query.sort ?? '') === key ? (key === 'name' ? 'ascending' : 'descending') : nothing}><a href=${address({ sort: key, page: '' })}>${name}</a></th>`;
 
@@ -118,7 +125,7 @@ export function open(main, place) {
     return trouble ? stateWord('warn', trouble) : stateWord(one.level, one.words);
   }
 
-  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td class="clip" title=${one.name}><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${stateOf(one)}</td>
+  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${stateOf(one)}</td>
     <td class="num">${count(one.members)}</td><td class="num t">${late(one)}</td><td class="ax">${stretch(one.level === 'warn' ? 'warn' : one.members ? 'ok' : 'info', one.behind)}</td>
     <td class="num">${one.records === undefined ? '–' : short(one.records)}</td><td>${spark(one.line)}</td></tr>`;
 
@@ -141,7 +148,7 @@ export function open(main, place) {
     const rows = group.order.map(key => group.rows[key]);
     const [reach, few] = reachOf(rows.map(one => one.behind ?? 0));
     const several = group.topics.length > 1;
-    return html`<div class="plags counted">${rows.length ? axis(reach, few) : html`<p class="quiet">${group.partitions ? 'No partition is like this.' : shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
+    return html`<div class="plags counted">${rows.length ? axis(reach, few) : html`<p class="quiet">${group.partitions ? 'No partition matches the filter.' : shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
         ${rows.map((one, i) => html`${several && one.topic !== rows[i - 1]?.topic ? html`<h3 class="small">${topicLink(one.topic)}</h3>` : nothing}<div class="plag">${partition(one.partition)}<span class="small" title=${one.member}>${one.member || noOwner(group)}</span>
           ${one.offset === undefined ? html`<span class="small">nothing ${shares() ? 'read' : 'committed'} yet</span>` : stretch(!one.member ? (group.unread ? 'warn' : 'info') : one.behind > 20 ? 'warn' : 'ok', one.behind, reach)}
           <span class="num small" title=${one.records === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.records === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
@@ -151,7 +158,7 @@ export function open(main, place) {
 
   const facts = () => [brief(group.group) === group.group ? '' : group.group, `${group.type} group`, group.state, group.history?.epoch ? `${group.type === 'classic' ? 'generation' : 'epoch'} ${group.history.epoch}` : ''].filter(Boolean).join(' · ');
 
-  const topicLink = topic => (topic ? html`<a href=${`/topics/${encodeURIComponent(topic)}`} title=${topic}>${brief(topic)}</a>` : '');
+  const topicLink = topic => (topic ? html`<a href=${`/topics/${encodeURIComponent(topic)}`}>${topic}</a>` : '');
 
   function members() {
     const who = Object.entries(group.who);
@@ -169,8 +176,8 @@ export function open(main, place) {
     if (!rights.commands || !['classic', 'consumer'].includes(group.type)) return nothing;
     const ask = next => () => { removing = next; draw(); };
     if (removing?.id !== id) return html`<button class="btn bare tiny drop" type="button" aria-label=${`Remove ${one.name}`} @click=${ask({ id })}>Remove …</button>`;
-    return html`<div class="asks">${removing.refused ? note('bad', removing.refused) : html`<p><b>Remove ${one.name}?</b> <span class="quiet">The others get its partitions. If it still runs, it joins again.</span></p>`}
-      <div class="bar"><button class="btn tiny" type="button" @click=${() => remove(id, one.name)}>Remove it</button><button class="btn bare tiny" type="button" @click=${ask(undefined)}>Keep it</button></div></div>`;
+    return html`<div class="asks">${removing.refused ? note('bad', removing.refused) : html`<p><b>Remove ${one.name}?</b> <span class="quiet">The other members get its partitions. If it still runs, it joins again.</span></p>`}
+      <div class="bar"><button class="btn tiny" type="button" @click=${() => remove(id, one.name)}>Remove member</button><button class="btn bare tiny" type="button" @click=${ask(undefined)}>Cancel</button></div></div>`;
   }
 
   // ---- what people do

@@ -11,16 +11,14 @@ import { chosenSchemas, formAt, isFiltered, isOldestFirst, isTail, messagesAt, q
 import { css, health, listedTime, loading, note, partition, sentences } from '../parts.js';
 import { marked, RecordPanel } from '../record.js';
 import { isHeld, SteadyRows } from '../steady.js';
-import { flowButton, kept, sendButton, tabs, trouble, whyMissing } from '../topic.js';
+import { flowButton, retention, sendButton, tabs, trouble, whyMissing } from '../topic.js';
 
 export const title = 'Messages';
 
-const WIDE = '(min-width: 1241px)';
-
 export function open(main, place) {
-  let name, query = {}, topic, found, failure = '', begunAt = 0, id = '', chosen, record, refused = '', positions, where;
+  let name, query = {}, topic, found, failure = '', begunAt = 0, id = '', chosen, record, refused = '', positions, where, expanded = false;
   let stopTopic = () => {}, stopSearch = () => {}, stopPositions = () => {};
-  const steady = new SteadyRows(), panel = new RecordPanel(draw), markers = new Markers(draw);
+  const steady = new SteadyRows(), panel = new RecordPanel(draw, closeRecord), markers = new Markers(draw);
 
   const tailing = () => isTail(query), oldestFirst = () => isOldestFirst(query), filtered = () => isFiltered(query);
 
@@ -46,7 +44,7 @@ export function open(main, place) {
     stopSearch();
     found = undefined;
     failure = '';
-    if (!query.at) { chosen = undefined; record = undefined; refused = ''; }
+    if (!query.at) forgetRecord();
     steady.release();
     markers.clear();
     begunAt = Date.now();
@@ -56,16 +54,8 @@ export function open(main, place) {
       if (mine !== id) return;
       found = state;
       if (!tailing() && !filtered() && state.searched > state.records && (state.state === 'over' || state.state === 'enough')) markers.findAround(name, Object.values(state.rows ?? {}), query.offset);
-      chooseFirst();
       draw();
     }, cause => { failure = cause.message; draw(); });
-  }
-
-  /** Where there is room for it, the first record is shown until somebody chooses one. */
-  function chooseFirst() {
-    if (query.at || (query.p && query.offset) || tailing() || !matchMedia(WIDE).matches) return;
-    const first = rows().find(one => !one.marker);
-    if (first && (!chosen || found.state !== 'running') && idOf(first) !== chosen) choose(idOf(first), false);
   }
 
   const idOf = row => `${row.partition}-${row.offset}`;
@@ -93,6 +83,20 @@ export function open(main, place) {
     draw();
   }
 
+  function forgetRecord() {
+    stopPositions();
+    chosen = record = undefined;
+    refused = '';
+  }
+
+  function closeRecord() {
+    main.querySelector('tr[aria-selected=true]')?.focus({ preventScroll: true });
+    forgetRecord();
+    query = { ...query, at: '' };
+    keep({ at: '' });
+    draw();
+  }
+
   const chosenMarker = () => markers.rows.find(one => idOf(one) === chosen);
 
   function draw() {
@@ -105,13 +109,13 @@ export function open(main, place) {
       return;
     }
     render(html`
-      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate && !topic.partial ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
+      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate && !topic.partial ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, ${retention(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
         <div class="bar actions">${flowButton(name)}${sendButton(name, topic, 'main')}</div></section>
       ${tabs(name, 'Messages')}
-      ${searchForm(name, query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}
+      ${searchForm(name, query, { where, expanded, partitions: topic.partitions }, { search: move, where(choice) { where = choice; draw(); }, expand(shown) { expanded = shown; draw(); } })}
       ${failure ? note('bad', ...sentences(failure)) : nothing}
-      <div class="cols browse" ?hidden=${failure && !found}><section class="panel found">${found ? results() : nothing}</section>
-        <aside class="panel record" aria-label="Chosen record">${chosenMarker() ? RecordPanel.marker(chosenMarker()) : refused ? RecordPanel.failure(refused) : record ? panel.show(record, query, found?.columns, positions) : chosen ? loading(5) : html`<p class="pad quiet">Choose a record to see all of it.</p>`}</aside></div>`, main);
+      <div class="cols browse" ?hidden=${failure && !found}><section class="panel found">${found ? results() : loading(8)}</section>
+        ${chosen ? html`<aside class="panel record" aria-label="Chosen record">${chosenMarker() ? panel.marker(chosenMarker()) : refused ? panel.failure(refused) : record ? panel.show(record, query, found?.columns, positions) : panel.loading()}</aside>` : nothing}</div>`, main);
   }
 
   function move(element, tail) {
@@ -132,12 +136,13 @@ export function open(main, place) {
   function results() {
     const all = rows();
     const shown = steady.arrange(all, idOf, isHeld(main.querySelector('.grid')));
+    const tabStop = shown.find(one => idOf(one) === chosen) ?? shown[0];
     const nothingYet = !all.length && (found.state === 'over' || tailing());
-    return html`${tailing() ? tailHead(found) : found.state === 'failed' ? note('bad', ...sentences(found.why)) : progress(query, found, begunAt, { again, steer }, actions(), topic.tiered)}
+    return html`${tailing() ? tailHead(found) : found.state === 'failed' ? note('bad', ...sentences(found.why)) : progress(query, found, begunAt, { again, steer }, actions())}
       <div class="gaps">${gaps(name, query, found, nothingYet)}</div>
       <div class="grid" role="region" tabindex="0" aria-label="Records"><button class="chip" type="button" ?hidden=${!steady.waiting} @click=${() => { steady.release(); draw(); }}>${count(steady.waiting)} new</button>
       ${nothingYet ? whyEmpty(name, topic, query, found) : html`<table class=${columns().length ? 'fields' : nothing} ${css({ '--columns': columns().length })}><thead><tr><th aria-sort=${oldestFirst() ? 'ascending' : 'descending'}>${tailing() ? `Time, ${zone()}` : html`<a href=${messagesAt(name, { ...query, order: oldestFirst() ? 'newest' : 'oldest' })} title=${oldestFirst() ? 'Newest first' : 'Oldest first'}>Time, ${zone()} ${oldestFirst() ? '↑' : '↓'}</a>`}</th><th class="num">Partition</th><th class="num">Offset</th><th>Key</th>${columns().length ? columns().map(column => html`<th title=${column}>${column.replace(/^value\./, '')}</th>`) : html`<th class="v">Value</th>`}</tr></thead>
-        <tbody @click=${event => pick(event.target.closest('tr'))} @keydown=${arrows}>${repeat(shown, idOf, row)}</tbody></table>`}</div>
+        <tbody @click=${event => pick(event.target.closest('tr'))} @keydown=${arrows}>${repeat(shown, idOf, one => row(one, one === tabStop))}</tbody></table>`}</div>
       ${found.more && found.state === 'enough' ? html`<div class="pad foot"><button class="btn tiny" type="button" @click=${() => steer({ more: true })}>${oldestFirst() ? 'Newer' : 'Older'} records</button></div>` : nothing}`;
   }
 
@@ -146,13 +151,11 @@ export function open(main, place) {
   const valueCells = one => (one.marker ? html`<td class="v" colspan=${columns().length || 1}>${one.marker} marker of producer ${one.producerId}</td>`
     : columns().length ? columns().map(column => html`<td class="v">${one.cells?.[column] === undefined ? html`<span class="quiet">–</span>` : cell(one.cells[column])}</td>`)
     : html`<td class="v" title=${one.valueSchema ?? nothing}>${one.value === undefined ? html`<span class="quiet">tombstone</span>` : cell(one.value, one.valueSchema)}</td>`);
-  const row = one => html`<tr data-id=${idOf(one)} class=${one.marker ? 'marker' : nothing} aria-selected=${idOf(one) === chosen} tabindex=${idOf(one) === chosen ? 0 : -1}><td>${listedTime(one.at, true)}</td><td class="num">${partition(one.partition)}</td>
+  const row = (one, isTabStop) => html`<tr data-id=${idOf(one)} class=${one.marker ? 'marker' : nothing} aria-selected=${idOf(one) === chosen} tabindex=${isTabStop ? 0 : -1}><td>${listedTime(one.at, true)}</td><td class="num">${partition(one.partition)}</td>
     <td class="num">${count(one.offset)}</td><td title=${one.keySchema ?? nothing}>${one.marker ? '' : cell(one.key, one.keySchema)}</td>${valueCells(one)}</tr>`;
 
   function pick(line) {
-    if (!line) return;
-    choose(line.dataset.id);
-    if (!matchMedia(WIDE).matches) main.querySelector('.record').scrollIntoView({ block: 'start' });
+    if (line) choose(line.dataset.id);
   }
 
   function arrows(event) {
@@ -160,18 +163,20 @@ export function open(main, place) {
     if (event.key === 'Enter') pick(line);
     if (!next) return;
     event.preventDefault();
-    choose(next.dataset.id);
+    if (chosen) choose(next.dataset.id);
     next.focus();
   }
 
   const steer = change => call('search.steer', { id, ...change }).catch(cause => { failure = cause.message; draw(); });
 
-  function stopByKey(event) {
-    if (event.key === 'Escape' && filtered() && found?.state === 'running' && !document.querySelector('dialog[open]')) steer({ paused: true });
+  function onEscape(event) {
+    if (event.key !== 'Escape' || document.querySelector('dialog[open]')) return;
+    if (filtered() && found?.state === 'running') steer({ paused: true });
+    else if (chosen) closeRecord();
   }
   const letIn = () => { if (steady.waiting) draw(); };
   main.addEventListener('pointerout', letIn);
-  document.addEventListener('keydown', stopByKey);
+  document.addEventListener('keydown', onEscape);
   begin(place);
   return {
     change: begin,
@@ -179,7 +184,7 @@ export function open(main, place) {
       stopTopic();
       stopSearch();
       stopPositions();
-      document.removeEventListener('keydown', stopByKey);
+      document.removeEventListener('keydown', onEscape);
     },
   };
 }

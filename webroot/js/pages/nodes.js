@@ -3,7 +3,7 @@ import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { go, keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { now, watch } from '../feed.js';
-import { ago, count, plural, size, span } from '../format.js';
+import { ago, count, plural, short, size, span } from '../format.js';
 import { gap } from '../gaps.js';
 import { Moves, planning } from '../moves.js';
 import { css, gapNotes, health, loading, meter, note, state } from '../parts.js';
@@ -17,7 +17,7 @@ const SCARCE = 0.85;
 
 /** Who sends requests of a kind; the others come from all clients. */
 const senders = {
-  Produce: 'producers', Fetch: 'consumers, other brokers', InitProducerId: 'producers', AddPartitionsToTxn: 'producers', EndTxn: 'producers',
+  Produce: 'producers', Fetch: 'consumers', InitProducerId: 'producers', AddPartitionsToTxn: 'producers', EndTxn: 'producers',
   OffsetCommit: 'consumers', OffsetFetch: 'consumers', Heartbeat: 'consumers', JoinGroup: 'consumers', SyncGroup: 'consumers', LeaveGroup: 'consumers',
   ConsumerGroupHeartbeat: 'consumers', ListOffsets: 'consumers', FindCoordinator: 'consumers',
 };
@@ -33,30 +33,30 @@ const used = (total, free) => 1 - free / total;
 const ifReported = markup => (gap('internals') ? nothing : markup);
 
 const row = chosen => ([name, node]) => html`<tr aria-selected=${name === chosen} @click=${event => event.target.closest('a') || go(pathOf(name))}>
-  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}${node.keptFolders ? html`<br>${state('warn', 'records set aside')}` : nothing}</td>${ifReported(html`<td class="wider">${upFor(node)}</td>
+  <td class=${node.broker || node.controller ? nothing : 'full-name'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="active controller">★</span>` : nothing}</td><td>${condition(node)}${node.keptFolders ? html`<br>${state('warn', 'records set aside')}` : nothing}</td>${ifReported(html`<td class="wider">${upFor(node)}</td>
   <td class="wider">${node.heapMax ? html`${meter(node.heapUsed / node.heapMax)} ${size(node.heapUsed)}` : '–'}</td>`)}
   <td class="ax">${node.diskSize ? html`${meter(used(node.diskSize, node.diskFree), { long: true, warn: used(node.diskSize, node.diskFree) > SCARCE })} ${Math.round(100 * used(node.diskSize, node.diskFree))}${'\u00a0'}%` : '–'}</td>
   ${ifReported(html`<td class="num wide">${node.requests === undefined ? '–' : count(node.requests)}</td><td class="num wider">${node.connections === undefined ? '–' : count(node.connections)}</td>`)}</tr>`;
 
 /** From 0 to 1 s, logarithmic. */
 const along = ms => Math.min(1, Math.log10(1 + ms / 0.1) / Math.log10(1 + 1000 / 0.1));
-const brief = ms => ms < 10 ? ms.toFixed(1) : count(ms);
+const brief = ms => ms < 10 ? ms.toFixed(1) : short(ms);
 
 function requests(apis) {
   const first = name => ['Produce', 'Fetch'].indexOf(name) + 1 || 3;
   const all = Object.entries(apis).sort(([a], [b]) => first(a) - first(b) || (a < b ? -1 : 1));
-  if (!all.length) return html`<p class="pad quiet">No client has asked anything in the last seconds.</p>`;
+  if (!all.length) return html`<p class="pad quiet">There was no request in the last seconds.</p>`;
   return html`<div class="plags reqs"><div class="axis">${[[0, '0'], [1, '1 ms'], [10, '10 ms'], [100, '100 ms'], [1000, '1 s']].map(([ms, text]) => html`<span ${css({ '--x': along(ms) })}>${text}</span>`)}</div>
-    ${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors a second</span>` : senders[name] ?? 'all clients'}</span>
-      ${p99 === undefined ? html`<div class="range off"></div>` : html`<div class="range" ${css({ '--a': along(p50), '--b': along(p99) })} title="half within ${brief(p50)} ms, 99 % within ${brief(p99)} ms"><i></i><span class="sr">half within ${brief(p50)} ms, 99 % within ${brief(p99)} ms</span></div>`}
+    ${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors/s</span>` : senders[name] ?? 'all clients'}</span>
+      ${p99 === undefined ? html`<div class="range off"></div>` : html`<div class="range" ${css({ '--a': along(p50), '--b': along(p99) })} title="median ${brief(p50)} ms, p99 ${brief(p99)} ms"><i></i><span class="sr">median ${brief(p50)} ms, p99 ${brief(p99)} ms</span></div>`}
       <span class="t">${brief(rate)}</span></div>`)}
-    <p class="small quiet hint">The bar runs from the middle to the slowest 1 %; the number counts requests a second. A fetch may wait 500 ms for new records: that is no delay.</p></div>`;
+    <p class="small quiet hint">A bar shows the latency from the median to the 99th percentile, and the number is requests a second. The time of a fetch includes its wait for new records.</p></div>`;
 }
 
 function role(node) {
   const parts = [];
   if (node.broker) parts.push(`broker, leads ${plural(node.partitionsLed, 'partition')}, follows ${count(node.partitionsFollowed)}`);
-  if (node.controller) parts.push(`controller, ${node.leads ? `leads term ${count(node.term)}` : 'votes'}`);
+  if (node.controller) parts.push(node.leads ? `active controller in term ${count(node.term)}` : 'standby controller');
   return parts.join('; ') || 'shows the dashboard';
 }
 
@@ -69,21 +69,21 @@ function damage(report) {
 }
 
 const facts = (name, node) => html`<dl class="facts">
-  ${fact('Role', role(node))}${fact('Name', name)}${fact('For clients', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('For nodes', node.peers)}
-  ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process', node.pid && String(node.pid))}${fact('Up for', node.startedAt && upFor(node))}
-  ${fact('Processors', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} in use`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
-  ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Data</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : `${size(disk.used)} of records; ${disk.size ? `${size(disk.free)} of ${size(disk.size)} free` : 'free space unknown'}`}</dd>`)}
+  ${fact('Role', role(node))}${fact('Name', name)}${fact('Listener', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('Node address', node.peers)}
+  ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process id', node.pid && String(node.pid))}${fact('Uptime', node.startedAt && upFor(node))}
+  ${fact('CPU', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} cores`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
+  ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Log directory</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : html`${size(disk.used)} of records<br>${disk.size ? `${size(disk.free)} of ${size(disk.size)} free` : 'free space unknown'}`}</dd>`)}
   ${node.broker ? ifReported(fact('Set aside', setAsideSummary(node.setAside))) : nothing}
   ${node.broker ? ifReported(fact('Damage', damage(node.damage))) : nothing}
   ${gap('internals') ? fact('Load', 'unknown: nodes don’t tell clients about requests, connections and memory') : nothing}
-  ${node.lost ? html`<dt>No news</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
+  ${node.lost ? html`<dt>No answer</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
 function connections(clients) {
   const all = Object.entries(clients);
-  return html`<section class="panel"><header><h2>Connections</h2><span class="quiet small">${all.length ? 'the busiest ones' : nothing}</span></header>
-    <div class="scroll"><table class="glist dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Sends</th><th class="num wide">Receives</th><th class="num wide">Since</th></tr></thead>
-    <tbody>${all.length ? all.map(([, one]) => html`<tr><td class="clip" title=${one.client}>${one.client || 'no name'}</td><td class="clip">${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
-      : html`<tr><td colspan="6" class="quiet">No client is connected.</td></tr>`}</tbody></table></div></section>`;
+  return html`<section class="panel"><header><h2>Connections</h2><span class="quiet small">${all.length ? 'with the most traffic' : nothing}</span></header>
+    <div class="scroll window clients" role="region" tabindex="0" aria-label="Connections"><table class="glist steady dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Sends</th><th class="num wide">Receives</th><th class="num wide">Age</th></tr></thead>
+    <tbody>${all.length ? all.map(([, one]) => html`<tr><td class="full-name">${one.client || 'no client id'}</td><td>${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
+      : html`<tr><td colspan="2" class="quiet">No client is connected.</td></tr>`}</tbody></table></div></section>`;
 }
 
 /** What clients measure themselves, if a subscription asks them to push it. */
@@ -93,15 +93,15 @@ function pushed(clients) {
   const ms = value => value === undefined ? '–' : `${value} ms`;
   return html`<section class="panel"><header><h2>Client metrics</h2><span class="quiet small">measured by the clients; all values are in /metrics</span></header>
     <div class="scroll"><table class="glist dense plain"><thead><tr><th>Client</th><th class="wider">From</th><th class="num">Request latency</th><th class="num wide">Time in queue</th><th class="num wide">Largest lag</th><th class="num wide">Values</th></tr></thead>
-    <tbody>${all.map(one => html`<tr><td class="clip" title=${one.client}>${one.client || 'no name'}</td><td class="wider">${one.address}</td><td class="num">${ms(one.latencyMs)}</td><td class="num wide">${ms(one.queueMs)}</td><td class="num wide">${one.lag === undefined ? '–' : count(one.lag)}</td><td class="num wide">${count(one.series)}</td></tr>`)}</tbody></table></div></section>`;
+    <tbody>${all.map(one => html`<tr><td class="full-name">${one.client || 'no client id'}</td><td class="wider">${one.address}</td><td class="num">${ms(one.latencyMs)}</td><td class="num wide">${ms(one.queueMs)}</td><td class="num wide">${one.lag === undefined ? '–' : count(one.lag)}</td><td class="num wide">${count(one.series)}</td></tr>`)}</tbody></table></div></section>`;
 }
 
 function detail(name, node) {
   if (!node) return html`<section class="panel">${loading(6)}</section>`;
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
   return html`${setAsidePanel(node.id, node.setAside)}<div class=${gap('internals') ? 'stack' : 'cols'}>
-      ${ifReported(html`<section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>`)}
-      <section class="panel"><header class="wraps"><h2>${gap('internals') ? node.name : 'This node'}</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
+      ${ifReported(html`<section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by API</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>`)}
+      <section class="panel"><header class="wraps"><h2>${gap('internals') ? node.name : 'This node'}</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;
@@ -142,7 +142,7 @@ export function open(main, { params, query }) {
         ${gap('moves') ? nothing : html`<div class="bar actions"><a class="btn" href=${planning('leaders')}>Elect preferred leaders</a><a class="btn" href=${planning('balance')}>Balance</a></div>`}</section>
       ${gapNotes('quorum', 'sizes')}
       ${moves.panel()}
-      <section class="panel"><div class="scroll"><table class="glist nodelist"><thead><tr><th>Node</th><th>State</th>${ifReported(html`<th class="wider">Up for</th><th class="wider">Heap</th>`)}<th class="ax">Disk</th>${ifReported(html`<th class="num wide">Requests a second</th><th class="num wider">Connections</th>`)}</tr></thead>
+      <section class="panel"><div class="scroll"><table class="glist nodelist"><thead><tr><th>Node</th><th>State</th>${ifReported(html`<th class="wider">Uptime</th><th class="wider">Heap</th>`)}<th class="ax">Disk</th>${ifReported(html`<th class="num wide">Requests a second</th><th class="num wider">Connections</th>`)}</tr></thead>
         <tbody>${nodes.map(row(chosen))}</tbody></table></div></section>
       ${chosen ? detail(chosen, node) : nothing}
       ${configuration()}`, main);

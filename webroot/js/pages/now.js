@@ -3,9 +3,9 @@ import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { watch } from '../feed.js';
-import { plural, span } from '../format.js';
+import { plural, short, span } from '../format.js';
 import { gap } from '../gaps.js';
-import { empty, gapNotes, happened, health, linked, manual, newRows, state } from '../parts.js';
+import { css, empty, gapNotes, happened, health, linked, manual, newRows, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
 import { partitions } from '../now/partitions.js';
@@ -15,8 +15,8 @@ import { shellCommand } from '../shell-command.js';
 
 export const title = 'Now';
 
-const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b title=${group.group}>${group.group}</b><span class="t">${group.behindMs === undefined ? '–' : span(group.behindMs / 1000)}</span>
-  ${state(group.level, group.word)}<span class="small">${group.records === undefined ? '' : plural(group.records, 'offset')}</span></a></li>`;
+const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b>${group.group}</b><span class="t">${group.behindMs === undefined ? '–' : span(group.behindMs / 1000)}</span>
+  ${state(group.level, group.word)}<span class="small">${group.records === undefined ? '' : `${short(group.records)} ${group.records === 1 ? 'offset' : 'offsets'}`}</span></a></li>`;
 
 export function open(main, { query }) {
   const steadyGroups = new SteadyRows(), steadyEvents = new SteadyRows();
@@ -66,10 +66,10 @@ export function open(main, { query }) {
         </section>
         <div class="stack fit">
           <section class="panel"><header><h2>Furthest behind</h2><a class="push small quiet" href="/groups">All groups</a></header>
-            ${groups.length ? html`<ul class="rows" id="behind">${groups.map(laggard)}</ul>`
+            ${groups.length ? html`<ul class="rows" id="behind" ${css({ '--n': groups.length })}>${groups.map(laggard)}</ul>`
               : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', shellCommand`kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
           <section class="panel"><header><h2>What changed</h2>${newRows(steadyEvents, draw)}<a class="push small quiet" href="/events">All events</a></header>
-            ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
+            ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">No event so far.</p>`}</section>
         </div>
       </div>
       ${gap('internals') ? html`<p class="quiet small">Brokers don’t tell clients their byte rates and latency.  ${manual('dashboard#for-any-kafka-cluster')}</p>` : nothing}`, main);

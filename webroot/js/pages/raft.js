@@ -14,13 +14,13 @@ const OLDEST = 10_000;
 /** An axis with entries instead of seconds: the end on the left, older ones on the right. */
 const far = entries => Math.min(1, Math.log10(1 + Math.max(0, entries)) / Math.log10(1 + OLDEST));
 
-const roles = { leader: 'leads', follower: 'votes', candidate: 'wants to lead', pre_candidate: 'misses the leader', failed: 'stopped by an error' };
+const roles = { leader: 'leader', follower: 'follower', candidate: 'candidate', pre_candidate: 'prospective', failed: 'stopped by an error' };
 
 function what(node, reads) {
   if (node.since) return `${node.word}, ${ago((now() - node.since) / 1000)} ago`;
   if (node.level === 'fault') return `${node.word}, on purpose`;
   if (node.level === 'bad') return node.word;
-  return node.leads ? 'leads' : reads ? 'reads along' : roles[node.state] ?? 'votes';
+  return node.leads ? 'leader' : reads ? 'observer' : roles[node.state] ?? 'follower';
 }
 
 function belt(node, end, commit) {
@@ -43,12 +43,12 @@ function log(view) {
   const place = { end: view.end, commit: leader?.commit ?? Math.max(0, ...Object.values(view.voters).map(node => node.commit ?? 0)) };
   const observers = byId(view.observers);
   return html`<div class="raft"><div class="voter head"><span></span><span></span><div class="axis">${[[0, 'end'], [10, '10 back'], [100, '100'], [1000, '1,000'], [OLDEST, '10,000']].map(([entries, text]) => html`<span ${css({ '--x': far(entries) })}>${text}</span>`)}</div>
-      <span class="num">Log end</span><span class="num">Commit</span><span class="num">Snapshot</span></div>
+      <span class="num">Log end</span><span class="num">Committed</span><span class="num">Snapshot</span></div>
     ${byId(view.voters).map(node => voter(node, place))}
     ${observers.length ? html`<div class="voter rule"></div>${observers.map(node => voter(node, { ...place, reads: true }))}` : nothing}</div>`;
 }
 
-const election = one => html`<li><span class="no">${one.term}</span><div><b>${one.name} leads.</b> <span class="quiet">${one.why}</span></div>
+const election = one => html`<li><span class="no">${one.term}</span><div><b>${one.name} was elected.</b> <span class="quiet">${one.why}</span></div>
   <span class="num small quiet">${one.ms ? html`${span(one.ms / 1000)} without a leader<br>` : nothing}${timeAgo(one.at, ' ago')}</span></li>`;
 
 export function open(main) {
@@ -56,13 +56,13 @@ export function open(main) {
     const leader = Object.entries(view.voters).find(([, node]) => node.leads)?.[0];
     render(html`<section class="hero">${health(undefined, view.said, view.rest)}
         <div class="bar actions">${chaos.allowed ? html`<a class="btn break" href="/chaos${leader ? `?node=${encodeURIComponent(leader)}` : ''}">Break a controller</a>` : nothing}</div></section>
-      ${view.known ? nothing : note('warn', 'No controller has reported yet.', 'This page fills as soon as one does.')}
-      <section class="panel"><header><h2>The metadata log</h2><span class="quiet small">how far each node has it, in entries behind its end</span></header>
+      ${view.known ? nothing : note('warn', 'No controller has reported yet.', 'This page fills with the first report.')}
+      <section class="panel"><header><h2>The metadata log</h2><span class="quiet small">each node’s copy, in entries behind the leader’s log end</span></header>
         ${log(view)}
-        <div class="legend in"><span><i class="rec"></i>on most voters: committed</span><span><i class="rec hollow"></i>not yet</span><span><i class="hwkey"></i>commit</span><span><i class="flag">S</i>snapshot: older entries are folded into it</span></div></section>
+        <div class="legend in"><span><i class="rec"></i>committed by a majority</span><span><i class="rec hollow"></i>not committed yet</span><span><i class="hwkey"></i>high watermark</span><span><i class="flag">S</i>snapshot, which replaces older entries</span></div></section>
       <div class="cols">
-        <section class="panel"><header><h2>Elections</h2><span class="quiet small">and why</span></header>${view.elections.length ? html`<ol class="terms">${view.elections.map(election)}</ol>` : html`<p class="pad quiet">None since the controllers started.</p>`}</section>
-        <section class="panel"><header><h2>What changed</h2><a class="push small quiet" href="/events">All events</a></header>${view.events.length ? html`<ul class="rows">${view.events.map(happened)}</ul>` : html`<p class="pad quiet">Nothing since this page is watched.</p>`}</section>
+        <section class="panel"><header><h2>Elections</h2></header>${view.elections.length ? html`<ol class="terms">${view.elections.map(election)}</ol>` : html`<p class="pad quiet">None since the controllers started.</p>`}</section>
+        <section class="panel"><header><h2>What changed</h2><a class="push small quiet" href="/events">All events</a></header>${view.events.length ? html`<ul class="rows">${view.events.map(happened)}</ul>` : html`<p class="pad quiet">No event so far.</p>`}</section>
       </div>`, main);
   });
 }

@@ -49,7 +49,7 @@ export function open(main, place) {
   }
 
   const table = rows => html`<div class="scroll"><table class="glist"><thead><tr><th>Subject</th><th>Type</th><th class="num">Version</th><th class="num wide">Id</th></tr></thead>
-    <tbody>${rows.map(row => html`<tr @click=${event => event.target.closest('a') || go(addressOfSubject(row.subject))}><td class="clip subject"><a href=${addressOfSubject(row.subject)} title=${row.subject}>${row.subject}</a></td>
+    <tbody>${rows.map(row => html`<tr @click=${event => event.target.closest('a') || go(addressOfSubject(row.subject))}><td class="full-name subject"><a href=${addressOfSubject(row.subject)} title=${row.subject}>${row.subject}</a></td>
       <td>${types[row.type]}</td><td class="num">${row.version}</td><td class="num wide">${row.id}</td></tr>`)}</tbody></table></div>`;
 
   function filter({ target: { value } }) {
@@ -70,11 +70,11 @@ export function open(main, place) {
       <div class="bar">${difference ? choose('From version', 'from', query.from) : nothing}${choose(difference ? 'To version' : 'Version', 'version', version)}
         ${difference ? html`<a class="btn" href=${address({ from: '' })}>Show the schema</a>` : versions.length > 1 ? html`<a class="btn" href=${address(before ? { from: before } : { from: version, version: versions.at(-1) })}>Compare</a>` : nothing}</div>
       <div class="cols"><section class="panel"><header><h2>${difference ? 'Difference' : 'Schema'}</h2><button class="btn bare tiny push" type="button" @click=${() => copy(difference?.join('\n') ?? text)}>Copy</button></header>
-        <div class="pad"><pre class="json schema" tabindex="0">${!difference ? text : !difference.length ? 'They are the same.'
+        <div class="pad"><pre class="json schema" tabindex="0">${!difference ? text : !difference.length ? 'The versions are equal.'
           : difference.map(line => (line[0] === '+' ? html`<ins>${line}</ins>` : line[0] === '-' ? html`<del>${line}</del>` : html`<span>${line}</span>`))}</pre></div></section>
         <div class="stack"><section class="panel"><header><h2>Subject</h2></header><div class="pad stack"><dl class="facts">
           ${topic ? html`<dt>Topic</dt><dd><a href=${addressOf(topic)}>${topic}</a></dd>` : nothing}
-          <dt>Level</dt><dd>${settings.compatibility}<br><span class="quiet">${levels[settings.compatibility]}</span></dd><dt>Mode</dt><dd>${settings.mode}</dd>
+          <dt>Compatibility</dt><dd>${settings.compatibility}<br><span class="quiet">${levels[settings.compatibility]}</span></dd><dt>Mode</dt><dd>${settings.mode}</dd>
           ${schema.references.length ? html`<dt>Refers to</dt><dd>${schema.references.map(each => html`<p>${each.name}: ${link(each)}</p>`)}</dd>` : nothing}
           <dt>Used by</dt><dd>${referencedBy.map(each => html`<p>${link(each)}</p>`)}${referrers > referencedBy.length ? `${plural(referrers, 'schema')} in all` : referrers ? nothing : 'no other schema'}</dd></dl>
           <div class="bar"><a class="btn" href=${withQuery('#registry', { subject, ...settings })}>Settings</a><a class="btn" href=${withQuery('#unregister', { subject, version })}>Delete</a></div></div></section></div></div>`;

@@ -43,20 +43,20 @@ const said = rule => `${rule.allows ? 'may' : 'may not'} ${rule.operation === 'c
 
 function sentence({ openListeners, authorizer, userCount, ruleCount, users }) {
   if (!openListeners) {
-    const rest = 'Super users, open listeners and logins other than SCRAM are not known here.';
-    return [authorizer === undefined ? 'The rules are not known.' : authorizer ? `The brokers enforce ${plural(ruleCount, 'rule')}.` : 'The brokers report no authorizer.', rest];
+    const rest = 'Super users, listeners without authentication, and users outside SCRAM are not known here.';
+    return [authorizer === undefined ? 'The ACLs are not known.' : authorizer ? `The brokers enforce ${plural(ruleCount, 'ACL')}.` : 'The brokers report no authorizer.', rest];
   }
   const supers = users.filter(user => user.super).map(user => nameOf(user.principal));
   return [
-    openListeners.length ? `Clients get in without a login at ${openListeners.join(', ')}.` : 'Nobody gets in without a login.',
-    !authorizer ? `${plural(userCount, 'user')}; whoever gets in may do everything.`
-      : supers.length ? `${plural(userCount, 'user')}; only ${listed(supers)} may do everything.` : `${plural(userCount, 'user')}; the rules decide for all.`,
+    openListeners.length ? `The ${openListeners.length === 1 ? 'listener' : 'listeners'} ${listed(openListeners)} ${openListeners.length === 1 ? 'has' : 'have'} no authentication.` : 'All listeners require authentication.',
+    !authorizer ? `${plural(userCount, 'user')}. Without an authorizer, every client may do everything.`
+      : supers.length ? `${plural(userCount, 'user')}. ${listed(supers)} ${supers.length === 1 ? 'is a super user' : 'are super users'}; ACLs apply to all others.` : `${plural(userCount, 'user')}. ACLs apply to everybody.`,
   ];
 }
 
 const entityOf = entity => Object.entries(entity).reverse().map(([type, name]) => {
   const word = { 'client-id': 'client', ip: 'address' }[type] ?? type;
-  return !name ? `every other ${word}` : type === 'user' ? name : `${word} ${name}`;
+  return !name ? `default for each ${word}` : type === 'user' ? name : `${word} ${name}`;
 }).join(', ');
 
 const quota = ({ entity, limits: set }) => html`<li class="quota"><b>${entityOf(entity)}</b>
@@ -66,8 +66,8 @@ const userGroup = ({ name, members, more }) => html`<li class="quota"><b>${name}
   <span class="small">${listed(more ? [...members, `${count(more)} more`] : members)}</span></li>`;
 
 const userGroups = ({ userGroups: groups, userGroupCount, groupsClaim }) => html`<section class="panel"><header><h2>User groups</h2>
-    <span class="quiet small">${groupsClaim ? 'the groups in tokens count, too' : 'rules name them as Group:NAME'}</span></header>
-  ${groups.length ? html`<ul class="rows">${groups.map(userGroup)}</ul>` : html`<p class="pad quiet">The cluster lists no members.</p>`}
+    <span class="quiet small">${groupsClaim ? 'the groups in tokens count, too' : 'ACLs name them as Group:NAME'}</span></header>
+  ${groups.length ? html`<ul class="rows">${groups.map(userGroup)}</ul>` : html`<p class="pad quiet">No user group has members.</p>`}
   ${userGroupCount > groups.length ? html`<p class="pad quiet">These are the first ${count(groups.length)}; gofka user-groups lists all.</p>` : nothing}</section>`;
 
 export function open(main, { query }) {
@@ -125,7 +125,7 @@ export function open(main, { query }) {
     const { asked, rule } = answer;
     try {
       await call(rule ? 'acl.delete' : 'acl.create', rule ?? asked);
-      toast(rule ? `${nameOf(rule.user)} no longer has the rule “${said(rule)}”.` : `${nameOf(asked.user)} may now ${verb(asked.operation)} ${asked.name}.`);
+      toast(rule ? `${nameOf(rule.user)} no longer has the ACL “${said(rule)}”.` : `${nameOf(asked.user)} may now ${verb(asked.operation)} ${asked.name}.`);
     } catch (refused) {
       toast(refused.message);
     }
@@ -135,9 +135,9 @@ export function open(main, { query }) {
   function answered() {
     const { asked, allowed, rule } = answer, who = nameOf(asked.user), what = `${verb(asked.operation)} ${asked.name}`;
     const why = answer.super ? `${nameOf(answer.superUser)} may do everything.` : rule ? `${nameOf(rule.user)} ${said(rule)}.`
-      : allowed ? `No rule names ${asked.name}, so everybody may.` : `No rule lets ${who} ${what}.`;
+      : allowed ? `No ACL names ${asked.name}, so everybody may.` : `No ACL lets ${who} ${what}.`;
     return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}${answer.userGroups.length ? ` Groups that count: ${listed(answer.userGroups.map(quoted))}.` : ''}${tokenGroups.some(name => name.includes(',')) ? ' A line with commas counts as a single group.' : ''}</p>
-      ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}><span class="clip">${rule ? 'Remove that rule' : `Let ${who} ${what}`}</span></button>` : nothing}`;
+      ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}><span class="clip">${rule ? 'Remove that ACL' : `Let ${who} ${what}`}</span></button>` : nothing}`;
   }
 
   const option = (value, text, chosen) => html`<option value=${value} .selected=${chosen}>${text}</option>`;
@@ -152,8 +152,8 @@ export function open(main, { query }) {
     <div class="answer" role="status">${answer ? answered() : refusal ? html`<p>${refusal}</p>` : nothing}</div>
     ${view.groupsClaim ? html`<label class="field tall"><span>Groups in the token, one on each line</span><textarea rows="2" autocomplete="off" autocapitalize="none" spellcheck="false" @input=${chooseTokenGroups}></textarea></label>` : nothing}</section>`;
 
-  const rules = user => view.authorizer === undefined ? html`<li class="quiet">its rules are not known</li>` : user.super || !view.authorizer ? html`<li>may do everything</li>`
-    : !user.rules.length ? html`<li class="quiet">has no rules${user.memberOf.length ? ' of its own' : ''}</li>`
+  const rules = user => view.authorizer === undefined ? html`<li class="quiet">its ACLs are not known</li>` : user.super || !view.authorizer ? html`<li>may do everything</li>`
+    : !user.rules.length ? html`<li class="quiet">has no ACLs${user.memberOf.length ? ' of its own' : ''}</li>`
     : html`${user.rules.map(rule => html`<li class="${rule.allows ? '' : 'not'} ${same(rule, answer?.rule) ? 'why' : ''}">${said(rule)}</li>`)}
       ${user.more ? html`<li class="quiet">and ${count(user.more)} more: see gofka acls</li>` : nothing}`;
 
@@ -171,12 +171,12 @@ export function open(main, { query }) {
       ${view.authorizer === false ? nothing : gapNotes('acls')}${gapNotes('users', 'quotas')}
       ${asked ? asking(asked) : nothing}
       <div class="cols">
-        <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${view.authorizer === undefined ? '' : !view.authorizer ? 'no rules apply without authorizer.class.name'
-          : !canAsk() ? plural(view.ruleCount, 'rule') : `${plural(view.ruleCount, 'rule')}; ${view.openWithoutAcls ? 'what no rule names is open to all' : 'what no rule allows is forbidden'}`}</span></header>
+        <section class="panel"><header><h2>Who may do what</h2><span class="quiet small">${view.authorizer === undefined ? '' : !view.authorizer ? 'no ACLs apply without authorizer.class.name'
+          : !canAsk() ? plural(view.ruleCount, 'ACL') : `${plural(view.ruleCount, 'ACL')}; ${view.openWithoutAcls ? 'resources without an ACL are open to all' : 'whatever no ACL allows is denied'}`}</span></header>
           ${view.users.length ? html`<ul class="rows">${view.users.map(row)}</ul>` : html`<p class="pad quiet">${view.openListeners ? 'There are no users.' : 'No user is known.'} ${manual('security#users-and-passwords')}</p>`}
           ${view.userCount > people().length ? html`<p class="pad quiet">These are the first ${count(view.users.length)}; gofka users and gofka acls list all.</p>` : nothing}</section>
-        <section class="panel"><header><h2>Quotas</h2><span class="quiet small">at each broker</span></header>
-          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`Nobody has a limit. ${manual('security#quotas')}` : gap('quotas') ? 'Not known.' : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
+        <section class="panel"><header><h2>Quotas</h2><span class="quiet small">per broker</span></header>
+          ${view.quotas?.length ? html`<ul class="rows">${view.quotas.map(quota)}</ul>` : html`<p class="pad quiet">${view.quotas ? html`No quota is set. ${manual('security#quotas')}` : gap('quotas') ? 'Not known.' : 'To see them, you need DescribeConfigs on the cluster.'}</p>`}</section>
       </div>
       ${canAsk() ? userGroups(view) : nothing}`, main);
   }

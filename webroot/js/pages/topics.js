@@ -3,7 +3,7 @@ import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { watch } from '../feed.js';
-import { count, NB, plural, size } from '../format.js';
+import { count, NB, plural, short, size } from '../format.js';
 import { gap, isRestricted } from '../gaps.js';
 import { Moves } from '../moves.js';
 import { css, empty, gapNotes, health, manual, state as stateWord } from '../parts.js';
@@ -19,9 +19,12 @@ const TYPING_MS = 250;
 
 /** Key by which the node sorts, name, and when the column is left out. */
 const columns = [
-  ['name', 'Topic', ''], ['state', 'State', ''], ['partitions', 'Partitions', 'num wide'], ['replicas', 'Replicas', 'num wide'], ['records', 'Offsets', 'num'], ['size', 'Size', 'num wide'],
-  ['rate', 'Records a second', 'num wide'], ['skew', 'Size of each partition', 'wider widest'], [undefined, 'Kept for', 'wider'], [undefined, 'Read by', 'wider'],
+  ['name', 'Topic', ''], ['state', 'State', ''], ['partitions', 'Partitions', 'num wide'], ['replicas', 'Replicas', 'num wide wider'], ['records', 'Offsets', 'num'], ['size', 'Size', 'num wide'],
+  ['rate', 'Records a second', 'num wide'], ['skew', 'Partition sizes', 'wider widest'], [undefined, 'Retention', 'wider'], [undefined, 'Read by', 'wider'],
 ];
+
+/** At most as wide as its column. */
+const compact = number => (number < 1e6 ? count(number) : short(number));
 
 export function open(main, { query: asked }) {
   let query = asked, state, failure = '', stop = () => {}, typing;
@@ -52,20 +55,20 @@ export function open(main, { query: asked }) {
       : isRestricted() ? empty('No topic is visible.', 'Your login needs Describe on a topic to see it.') : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>${manual('getting-started#write-and-read-a-topic')}`)}</section>
     ${state.pages > 1 ? pages() : nothing}
     ${isRestricted() ? html`<p class="quiet small">The list has only the topics that your login may describe.</p>` : nothing}
-    ${state.own ? html`<a class="btn bare tiny left" href=${address({ own: query.own ? '' : '1' })}>${query.own ? 'Hide' : 'Show'} the cluster’s own topics</a>` : nothing}`;
+    ${state.own ? html`<a class="btn bare tiny left" href=${address({ own: query.own ? '' : '1' })}>${query.own ? 'Hide' : 'Show'} internal topics</a>` : nothing}`;
 
   function sentence() {
     if (!state.topics && isRestricted()) return health(undefined, 'No topic is visible.');
     if (!state.topics) return health(undefined, 'No topic yet.', 'Records are kept in topics.');
-    const said = state.rate === undefined || gap('offsets') ? `${plural(state.topics, 'topic')}.` : `${plural(state.topics, 'topic')} ${state.topics === 1 ? 'takes' : 'take'} ${state.rate ? `${plural(state.rate, 'record')} a second.` : 'no records now.'}`;
+    const said = state.rate === undefined || gap('offsets') ? `${plural(state.topics, 'topic')}.` : `${plural(state.topics, 'topic')} ${state.topics === 1 ? 'receives' : 'receive'} ${state.rate ? `${plural(state.rate, 'record')} a second.` : 'no records now.'}`;
     const which = state.topics > 1 && html` <a href=${address({ sort: 'state' })}>Worst first</a>`;
     if (state.leaderless) return health('bad', `${state.leaderlessText} ${state.leaderless === 1 ? 'has' : 'have'} no leader.`, html`Nobody can read or write ${state.leaderless === 1 ? 'it' : 'them'}.${which || nothing}`);
-    if (state.behind) return health('warn', said, html`${state.behindText} ${state.behind === 1 ? 'has' : 'have'} too few replicas in sync.${which || nothing}`);
-    return health(undefined, said, html`${state.most && state.topics > 1 ? `${state.most.name} takes ${state.most.share}\u00a0% of them. ` : nothing}${state.skewed
-      ? html`Partition ${state.skewed.partition} of <a href=${addressOf(state.skewed.name)}>${state.skewed.name}</a> is a busy one.` : nothing}`);
+    if (state.behind) return health('warn', said, html`${state.behindText} ${state.behind === 1 ? 'is' : 'are'} under-replicated.${which || nothing}`);
+    return health(undefined, said, html`${state.most && state.topics > 1 ? `${state.most.name} receives ${state.most.share}\u00a0% of them. ` : nothing}${state.skewed
+      ? html`<a href=${addressOf(state.skewed.name)}>${state.skewed.name}-${state.skewed.partition}</a> is a hot partition.` : nothing}`);
   }
 
-  const list = () => html`<div class="scroll"><table class="glist"><thead><tr>${columns.map(column)}</tr></thead>
+  const list = () => html`<div class="scroll"><table class="glist steady topics"><thead><tr>${columns.map(column)}</tr></thead>
     <tbody @click=${openRow}>${repeat(steady.arrange(state.order.map(name => ({ name, ...state.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, one => (one.application ? application(one) : row(one)))}</tbody></table></div>`;
 
   function column([key, name, kind]) {
@@ -74,11 +77,11 @@ export function open(main, { query: asked }) {
     return html`<th class=${kind} aria-sort=${sort === key ? 'ascending' : sort === `-${key}` ? 'descending' : nothing}><a href=${address({ sort: sort === key ? `-${key}` : key })}>${name}</a></th>`;
   }
 
-  const row = topic => html`<tr data-t=${topic.name} class=${topic.below ? 'inner below' : topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.below ? `…${topic.name.slice(topic.below.length)}` : topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}${topic.protected ? html`<div class="small quiet">protected</div>` : nothing}</td>
-    <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
-    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || inBucket(topic) ? size(bytes) : 'empty'))}${inBucket(topic) ? html`<div class="small quiet">bucket: ${inBucket(topic)}</div>` : nothing}</td>
-    <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
-    <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+  const row = topic => html`<tr data-t=${topic.name} class=${topic.below ? 'inner below' : topic.internal ? 'inner' : ''}><td><a href=${addressOf(topic.name)} title=${topic.name}>${topic.below ? `…${topic.name.slice(topic.below.length)}` : topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}${topic.protected ? html`<div class="small quiet">protected</div>` : nothing}</td>
+    <td class="num wide">${count(topic.partitions)}</td><td class="num wide wider">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
+    <td class="num">${sum(topic, topic.records, compact)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || inBucket(topic) ? size(bytes) : 'empty'))}${inBucket(topic) ? html`<div class="small quiet">bucket: ${inBucket(topic)}</div>` : nothing}</td>
+    <td class="num t wide">${topic.rate === undefined ? '–' : short(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
+    <td class="wider">${kept(topic)}</td><td class="wider readby">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
 
   /** Stands for the internal topics of an application of Streams, and shows or hides them. */
   function application(app) {
@@ -88,10 +91,10 @@ export function open(main, { query: asked }) {
       keep(change);
       begin({ ...query, ...change });
     };
-    return html`<tr><td class="clip"><a href=${`/groups/${encodeURIComponent(name)}`} title=${name}>${name}</a> <span class="quiet small wide">application</span></td>
+    return html`<tr><td><a href=${`/groups/${encodeURIComponent(name)}`} title=${name}>${name}</a> <span class="quiet small wide">application</span></td>
       <td><button class="btn tiny" type="button" aria-expanded=${shown} title=${`Internal topics of ${name}`} @click=${toggle}>${`${shown ? 'Hide' : 'Show'} ${plural(app.topics, 'topic')}`}</button></td>
-      <td class="num wide">${count(app.partitions)}</td><td class="wide"></td><td class="num">${sum(app, app.records, count)}</td><td class="num wide">${sum(app, app.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
-      <td class="num t wide">${sum(app, app.rate, count)}</td><td class="wider widest"></td><td class="wider"></td><td class="wider"></td></tr>`;
+      <td class="num wide">${count(app.partitions)}</td><td class="wide wider"></td><td class="num">${sum(app, app.records, compact)}</td><td class="num wide">${sum(app, app.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
+      <td class="num t wide">${sum(app, app.rate, short)}</td><td class="wider widest"></td><td class="wider"></td><td class="wider"></td></tr>`;
   }
 
   /** Empty if the bucket is known to have nothing. */

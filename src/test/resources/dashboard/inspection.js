@@ -8,6 +8,10 @@ const FURTHER_ROWS = ':is(tbody > tr, li, option):nth-child(n+13)';
 const SIDEWAYS = 'pre, .json, .tabs, .operators, textarea, input, [role=region][tabindex]';
 /** Text must stay inside these. */
 const BOXES = '.panel, dialog, .rail, .node, .ctl, .end, .btn, .field, .say, td, th, li, .lagrow > *';
+/** These show only the beginning of a text; a click or the pointer shows the rest. */
+const PREVIEWS = '.found td, .operators *, .earlier summary *';
+/** A text up to this length must never be cut. */
+const LABEL_LENGTH = 24;
 /** What a page says in its sentence when its address names something that is not there. */
 const NOT_THERE = /There is no (?!topic yet)|can’t be shown/;
 
@@ -17,11 +21,15 @@ const BASE = document.querySelector('link[rel=icon]').getAttribute('href').repla
 // ---- waiting: a page is drawn when the node has answered all that it has asked ---------------------
 
 const unanswered = new Set(), sockets = new WeakSet(), send = WebSocket.prototype.send;
+/** The views that the page watches: their sockets by their addresses. */
+const watched = new Map();
 let refusals = [];
 WebSocket.prototype.send = function (text) {
   if (!sockets.has(this)) this.addEventListener('message', ({ data }) => received(JSON.parse(typeof data === 'string' ? data : new TextDecoder().decode(data))));
   sockets.add(this);
-  const { replyAddress } = JSON.parse(text);
+  const { type, address, replyAddress } = JSON.parse(text);
+  if (type === 'register') watched.set(address, this);
+  if (type === 'unregister') watched.delete(address);
   if (replyAddress) unanswered.add(replyAddress);
   send.call(this, text);
 };
@@ -130,6 +138,73 @@ async function overflows() {
     if (box) found.add(`the text of ${named(element)} leaves ${tag(box)}`);
     if (element.closest('h1') && [...range.getClientRects()].some(line => buttons.some(button => overlap(line, button)))) found.add('a button covers the sentence');
   }
+  return [...found, ...cutTexts(root)];
+}
+
+/** Labels that end in an ellipsis, and rows that look the same because their names are cut. */
+function cutTexts(root) {
+  const cut = [...root.querySelectorAll(`:not(${PREVIEWS})`)].filter(element => element.checkVisibility() && shownPart(element) < 1)
+    .map(element => ({ element, text: textOf(element), shown: textOf(element).slice(0, shownPart(element) * textOf(element).length) }));
+  const hasTwin = one => cut.some(other => named(other.element) === named(one.element) && other.text !== one.text && other.text.startsWith(one.shown));
+  return cut.flatMap(one => (one.text.length <= LABEL_LENGTH ? `“${one.text}” is cut in ${named(one.element)}` : hasTwin(one) ? `cut names look the same in ${named(one.element)}` : []));
+}
+
+const textOf = element => (element.selectedOptions?.[0] ?? element).textContent.trim();
+const ruler = document.createElement('canvas').getContext('2d');
+
+/** How much of an element's text an ellipsis leaves, from 0 to 1. */
+function shownPart(element) {
+  const style = getComputedStyle(element);
+  if (style.textOverflow !== 'ellipsis') return 1;
+  if (!element.matches('select')) return (element.clientWidth + 1) / element.scrollWidth;
+  ruler.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
+  return (element.clientWidth - parseFloat(style.paddingRight) + 1) / ruler.measureText(textOf(element)).width;
+}
+
+// ---- layout shift ----------------------------------------------------------------------------------
+
+/** The figures of views that change by themselves, and what they are in an idle, a busy and a huge cluster. */
+const LOADS = [
+  [/^(rate|reads|in|out|requests|errors|perSecond)$/, [0, 87, 123_456]],
+  [/^(records|held|end|hw|lag|size|used|connections)$/, [1, 4_321, 98_765_432]],
+  [/^(behind|seconds|behindMs|p50|p99)$/, [0.2, 42, 12_345]],
+  [/^(said|rest)$/, ['Fine.', 'This sentence is about as long as the usual headline.', 'This sentence goes on and on. '.repeat(20)]],
+];
+/** In these views, fields with such names are a finished search's result and the size of a page. */
+const FIXED_FIGURES = ['messages', 'partitions'];
+const BLOCKS = '.panel, .panel > *, .bar, .tabs, .field, .btn, .legend, tr, li, dt, .plag, .lane, .node';
+
+function underLoad(value, load, name = '') {
+  if (Array.isArray(value)) return value.map(each => underLoad(each, load));
+  if (value && typeof value === 'object') return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, underLoad(each, load, key)]));
+  const figure = LOADS.find(([names]) => names.test(name))?.[1][load];
+  return typeof figure === typeof value ? figure : value;
+}
+
+/**
+ * What moves up or down when the load changes. Each view gets its real state with other figures, through the page's
+ * socket. That takes a single task, so no real change comes in between, however slow the machine is.
+ */
+async function shifts() {
+  if (!watched.size || modal()) return [];
+  const feed = await import(`${BASE}/js/feed.js`), states = new Map(), found = new Set();
+  for (const address of [...watched.keys()]) {
+    const [name, query] = address.slice('dashboard.view.'.length).split('?');
+    if (!FIXED_FIGURES.includes(name)) feed.watch(name, Object.fromEntries(new URLSearchParams(query)), state => states.set(address, state))();
+  }
+  // With this number, the page misses a change before the next real one, and asks for the whole state.
+  const show = change => states.forEach((state, address) => watched.get(address)?.onmessage({ data: JSON.stringify({ type: 'rec', address, body: { number: -2, state: change(state) } }) }));
+  const tops = load => {
+    show(state => underLoad(state, load));
+    const origin = document.querySelector('#main').getBoundingClientRect().top;
+    return new Map([...document.querySelectorAll(`#main :is(${BLOCKS})`)].filter(block => block.checkVisibility()).map(block => [block, block.getBoundingClientRect().top - origin]));
+  };
+  const [idle, ...others] = [0, 1, 2].map(tops);
+  for (const later of others) {
+    const moved = [...later].find(([block, top]) => Math.abs(top - idle.get(block)) > 1);
+    if (moved) found.add(`live figures move ${named(moved[0])} by ${Math.round(moved[1] - idle.get(moved[0]))} px`);
+  }
+  show(state => state);
   return [...found];
 }
 
@@ -150,4 +225,4 @@ async function violations(rules) {
   }
 }
 
-window.inspection = { pause, follow, press, links, deadFiles, overflows, violations };
+window.inspection = { pause, follow, press, links, deadFiles, overflows, shifts, violations };

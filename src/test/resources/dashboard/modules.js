@@ -7,6 +7,8 @@ const { shellCommand } = await import('/js/shell-command.js');
 const { markdown } = await import('/js/markdown.js');
 const { index, find } = await import('/js/manual-search.js');
 
+const { progress } = await import('/js/messages/progress.js');
+
 const tests = {};
 const plain = value => typeof value === 'string' ? value.replaceAll('\u00a0', ' ') : value;
 const equal = (expected, actual) => {
@@ -163,6 +165,16 @@ tests['a value in a command is one word, and no option'] = () => {
   equal(String.raw`gofka groups 'it'\''s $(id)-x'`, shellCommand`gofka groups ${"it's $(id)"}-x`);
   equal('gofka print --topic=-t --json -- -a b', shellCommand`gofka print ${'-a'} b --topic ${'-t'} --json`);
   equal('gofka groups "$(printf \'a\\033\\047\')${IFS#??}"', shellCommand`gofka groups ${"a\x1b'\n"}`);
+};
+
+tests['a list that loads counts no records'] = () => {
+  const said = (query, state) => {
+    const box = document.createElement('div');
+    lit.render(progress(query, { state, total: 500, rows: {}, found: 0 }, Date.now(), {}, ''), box);
+    return box.querySelector('b').textContent;
+  };
+  equal(['Loading records', 'Loading records'], ['starting', 'running'].map(state => said({}, state)));
+  equal(['Searching', 'Searching', '0 records found'], ['starting', 'running', 'over'].map(state => said({ q: 'a' }, state)));
 };
 
 const results = {};

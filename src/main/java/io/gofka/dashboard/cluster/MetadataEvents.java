@@ -94,7 +94,7 @@ final class MetadataEvents {
           atMs,
           ClusterEvent.Type.CONTROLLER_LOST,
           Level.WARN,
-          "Controller " + before.controllerId() + " no longer leads; the others elect a new one.",
+          "Controller " + before.controllerId() + " is no longer active; an election is under way.",
           new JsonObject().put("controller", before.controllerId()));
     } else {
       log.add(

@@ -25,7 +25,8 @@ final class FilePages {
 
   /** Files are at the top, or below one of three folders; topics may have names like files. */
   private static final Pattern FILE =
-      Pattern.compile("/(?:(?:js|lib|manual)/(?:[a-z][a-z0-9.@-]*/)*)?[a-z][a-z.-]*\\.([a-z]+)");
+      Pattern.compile(
+          "/(?:(?:js|lib|manual)/(?:[a-z][a-z0-9.@-]*/)*)?[a-z][a-z.-]*\\.([a-z]+|woff2)");
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -38,7 +39,9 @@ final class FilePages {
           "md",
           "text/markdown; charset=utf-8",
           "svg",
-          "image/svg+xml");
+          "image/svg+xml",
+          "woff2",
+          "font/woff2");
 
   /** No page is so deep; the bound is for the variants that stay in memory. */
   private static final int MAX_DEPTH = 8;

@@ -205,7 +205,7 @@ class ClusterMemoryTest {
     become(image.withControllerId(3), START_MS + 2);
     assertEquals(
         List.of(
-            "Controller 1 no longer leads; the others elect a new one.",
+            "Controller 1 is no longer active; an election is under way.",
             "Controller 3 was elected, after controller 1."),
         told());
   }

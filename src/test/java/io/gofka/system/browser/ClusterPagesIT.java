@@ -48,6 +48,6 @@ class ClusterPagesIT {
     BROWSER.click(Kind.BUTTON, "Earlier event");
     BROWSER.see("That was at");
     BROWSER.click(Kind.BUTTON, "Back to now");
-    BROWSER.see("Drag the line back");
+    BROWSER.see("Drag the marker back");
   }
 }

@@ -29,13 +29,13 @@ class DemoPagesIT {
       Map.of(
           "/", "Every broker answers.",
           "/flow", "records a second.",
-          "/events", "Drag the line back",
-          "/topics", "13 topics take",
+          "/events", "Drag the marker back",
+          "/topics", "13 topics receive",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",
           "/nodes", "All 6 nodes answer.",
-          "/raft", "leads term",
+          "/raft", "is active in term",
           "/chaos", "Ready scenarios");
 
   /** Retention and Streams may delete a record before its link is followed. */
@@ -142,7 +142,7 @@ class DemoPagesIT {
     BROWSER.click(Kind.BUTTON, "Change desk");
     BROWSER.seeNot("desk");
     BROWSER.type("Topic", "returns");
-    BROWSER.see("returns takes");
+    BROWSER.see("returns receives");
     BROWSER.see("Nobody reads it now.");
 
     BROWSER.click(Kind.BUTTON, "Add group");
@@ -163,7 +163,7 @@ class DemoPagesIT {
     BROWSER.click(Kind.BUTTON, "Stop desk");
     BROWSER.see("Nobody writes to returns now.");
     BROWSER.click(Kind.BUTTON, "Start desk");
-    BROWSER.see("returns takes");
+    BROWSER.see("returns receives");
   }
 
   @Test
@@ -177,7 +177,7 @@ class DemoPagesIT {
     BROWSER.click(Kind.FIELD, "orders");
     BROWSER.click(Kind.BUTTON, "Change audit");
     BROWSER.type("Topic", "orders");
-    BROWSER.see("orders takes");
+    BROWSER.see("orders receives");
     BROWSER.see("audit");
     BROWSER.seeNot("has read nothing yet");
     BROWSER.click(Kind.LINK, "audit");

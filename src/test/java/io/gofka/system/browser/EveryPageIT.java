@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All pages and dialogs of a node with long names and many items: links, overflow, and axe. */
+/** All pages and dialogs of a node with long names and many items: links, layout, and axe. */
 class EveryPageIT {
   private static final int TOPICS = 200;
   private static final int GROUPS = 1_000;
@@ -109,6 +109,11 @@ class EveryPageIT {
         List.of(),
         dialogs().stream().filter(dialog -> !crawl.seen().contains(dialog)).toList(),
         "dialogs to which no link has led");
+
+    BROWSER.open(node.page().resolve(topic + "/messages").toString());
+    BROWSER.click(Kind.BUTTON, "Options");
+    BROWSER.see("newest first");
+    assertEquals(List.of(), new PageCrawl(BROWSER, Names.LONGEST).problemsOfThisPage());
   }
 
   private static List<String> dialogs() throws IOException {

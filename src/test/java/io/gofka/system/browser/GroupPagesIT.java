@@ -96,13 +96,13 @@ class GroupPagesIT {
   @InLongRuns
   void aStoppedGroupIsMovedAfterAPreview() {
     BROWSER.open(page + "/groups/billing#reset?group=billing");
-    BROWSER.see("Move a group");
+    BROWSER.see("Reset the offsets of a group");
     BROWSER.run("document.querySelector('dialog [value=start]').click()");
     BROWSER.see("billing would read up to " + RECORDS + " records again.");
     BROWSER.run("document.querySelector('dialog .btn.main').click()");
-    BROWSER.see("billing is moved.");
+    BROWSER.see("The offsets of billing are reset.");
     assertEquals(sent, lag("billing"));
-    BROWSER.see("nobody reads for it.");
+    BROWSER.see("behind and has no members.");
   }
 
   @Test
@@ -113,11 +113,11 @@ class GroupPagesIT {
     BROWSER.see("gofka groups reset --topic=mail --to 0=1 mailer");
 
     BROWSER.open(page + "/topics/mail");
-    BROWSER.type("Keep records for", "1 ms");
+    BROWSER.type("Retention time", "1 ms");
     BROWSER.press(Keys.TAB);
     BROWSER.see(
         "retention.ms becomes 1 millisecond, which deletes the records at up to 1 of 1 offset.");
-    BROWSER.type("Keep records for", "3 days");
+    BROWSER.type("Retention time", "3 days");
     BROWSER.press(Keys.TAB);
     BROWSER.see("retention.ms becomes 3 days, which deletes no record now.");
     BROWSER.click(Kind.BUTTON, "Change 1 setting");
@@ -131,7 +131,7 @@ class GroupPagesIT {
     BROWSER.open(page + "/groups/audit");
     BROWSER.see("1 member");
     BROWSER.see("Stop its member first");
-    BROWSER.see("Remove …"); // The member's row comes later, and moves the buttons below it.
+    BROWSER.see("Remove …");
     BROWSER.click(Kind.BUTTON, "Delete audit");
     BROWSER.see("audit can’t be deleted now.");
     audit.close();

@@ -98,7 +98,7 @@ class KafkaPagesIT {
 
   private void seeKilledBroker() throws IOException {
     follow("Now", "Broker 3 has stopped, or was fenced.", "salaries-0 has no leader.");
-    follow("Nodes", "Broker 3 needs a look.", "no answer");
+    follow("Nodes", "Broker 3 needs attention.", "no answer");
     follow("Topics", "offsets of salaries-0 are unknown");
     follow("Groups");
     follow("payroll", "The lag of payroll is not known.");

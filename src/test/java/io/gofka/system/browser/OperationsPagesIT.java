@@ -97,7 +97,7 @@ class OperationsPagesIT {
   void replicationFactorAndLeadersChangeAsPreviewed() throws Exception {
     create("orders", 1);
     open(1, "/topics/orders");
-    BROWSER.click(Kind.LINK, "Change replicas");
+    BROWSER.click(Kind.LINK, "Change replication factor");
     BROWSER.type("Replicas of each partition", "4");
     BROWSER.see("the cluster has 3 brokers");
     BROWSER.type("Replicas of each partition", "3");
@@ -175,7 +175,7 @@ class OperationsPagesIT {
     open(3, "/nodes");
     BROWSER.click(Kind.LINK, "Broker 3");
     BROWSER.see("gofka-3");
-    BROWSER.click(Kind.LINK, "Remove it");
+    BROWSER.click(Kind.LINK, "Remove");
     BROWSER.see("Too few brokers would be left for replication factor 3 of wide-0");
 
     gofka("topics delete wide --yes");

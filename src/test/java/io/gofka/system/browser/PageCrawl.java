@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 
 /**
  * Follows the links of the dashboard from the page that is open, and opens its dialogs. Finds dead
- * links, overflow in a wide and a narrow window, and what axe reports in both themes. The page's
- * side of this is {@code dashboard/inspection.js}.
+ * links, overflow and layout shift in a wide and a narrow window, and what axe reports in both
+ * themes. The page's side of this is {@code dashboard/inspection.js}.
  *
  * <p>A link is followed if its path or a part of its query is new, the longest link first; numbered
  * items count as one. Axe, which is slow, checks each kind of page and dialog once.
@@ -138,6 +138,10 @@ final class PageCrawl {
 
   private void check(String place, boolean withAxe) {
     note(place, texts("overflows"));
+    boolean withShifts = withAxe && names != Names.LONGEST_IN_A_CLUSTER;
+    if (withShifts) {
+      note(place, texts("shifts"));
+    }
     if (withAxe) {
       note(place, texts("violations", ALL_RULES));
       browser.dark(true);
@@ -146,6 +150,9 @@ final class PageCrawl {
     }
     browser.resize(NARROW, HEIGHT);
     note(place + ", narrow", texts("overflows"));
+    if (withShifts) {
+      note(place + ", narrow", texts("shifts"));
+    }
     if (withAxe && names == Names.ALL) {
       note(place + ", narrow", texts("violations", ALL_RULES));
     }

@@ -123,7 +123,7 @@ class SecurityPagesIT {
     BROWSER.expectError("401");
     BROWSER.open(node.page() + "security?who=shop&may=write&thing=orders");
     logIn("admin", "adminadmin");
-    BROWSER.see("Remove that rule");
+    BROWSER.see("Remove that ACL");
     HeldCalls.during(
         BROWSER,
         "security.may",
@@ -131,7 +131,7 @@ class SecurityPagesIT {
           BROWSER.type("Action", "delete");
           assertEquals("", BROWSER.run("return document.querySelector('.answer').innerText"));
         });
-    BROWSER.see("No rule lets shop delete orders.");
+    BROWSER.see("No ACL lets shop delete orders.");
     BROWSER.click(Kind.BUTTON, "Log out");
     BROWSER.see("With the same user as a Kafka client.");
   }
@@ -179,7 +179,7 @@ class SecurityPagesIT {
       BROWSER.type("User", "group:eu");
       BROWSER.see("ask about User:NAME or Group:NAME");
       BROWSER.type("User", "dora");
-      BROWSER.see("No rule lets dora read orders.");
+      BROWSER.see("No ACL lets dora read orders.");
       BROWSER.type("Groups in the token", "guests\ncn=eu,dc=shop");
       BROWSER.see("may read orders. Groups that count: “cn=eu,dc=shop” and guests.");
       BROWSER.click(Kind.BUTTON, "Log out");
@@ -203,7 +203,7 @@ class SecurityPagesIT {
     logIn("admin", "wrong");
     BROWSER.see("The user or the password is wrong.");
     logIn("admin", "adminadmin");
-    BROWSER.see("Nobody gets in without a login.");
+    BROWSER.see("All listeners require authentication.");
     BROWSER.see("may not write every topic that starts with “pay”");
 
     BROWSER.click(Kind.LINK, "Add user");
@@ -211,10 +211,10 @@ class SecurityPagesIT {
     BROWSER.type("Password", "annann");
     BROWSER.click(Kind.BUTTON, "Add ann");
     BROWSER.see("ann can log in with this password.");
-    BROWSER.see("No rule lets ann read orders.");
+    BROWSER.see("No ACL lets ann read orders.");
     BROWSER.click(Kind.BUTTON, "Let ann read orders");
     BROWSER.see("ann may read orders.");
-    BROWSER.seeNot("has no rules");
+    BROWSER.seeNot("has no ACLs");
     assertEquals("", BROWSER.run("return document.cookie"));
 
     BROWSER.click(Kind.BUTTON, "Log out");

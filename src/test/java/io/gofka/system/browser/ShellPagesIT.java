@@ -8,6 +8,7 @@ import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class ShellPagesIT {
     BROWSER.type("Search", "raf");
     BROWSER.press(Keys.ENTER);
     address("/raft");
-    BROWSER.see("leads term");
+    BROWSER.see("is active in term");
     BROWSER.press("g", "n");
     BROWSER.see("Furthest behind");
     BROWSER.press("?");
@@ -87,7 +88,7 @@ class ShellPagesIT {
           assertFalse(BROWSER.text().contains("Nothing is named"));
           BROWSER.press(Keys.ENTER);
         });
-    BROWSER.see("requests by kind");
+    BROWSER.see("requests by API");
   }
 
   @Test
@@ -110,7 +111,7 @@ class ShellPagesIT {
   void theMenuOfABrokerOpensItsPage() {
     BROWSER.click(Kind.BUTTON, "Broker 1");
     BROWSER.click(Kind.LINK, "Open broker 1");
-    BROWSER.see("requests by kind");
+    BROWSER.see("requests by API");
     BROWSER.see(NODE.broker().pid() + "");
   }
 
@@ -136,6 +137,17 @@ class ShellPagesIT {
     } finally {
       BROWSER.resize(1440, 990);
     }
+  }
+
+  @Test
+  void fontComesFromTheNode() {
+    assertEquals(
+        List.of("loaded"),
+        BROWSER.run(
+            "return document.fonts.load('1em Inter').then(all => all.map(it => it.status))"));
+    assertEquals(
+        "font/woff2",
+        BROWSER.run("return fetch('/inter.woff2').then(it => it.headers.get('Content-Type'))"));
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -126,6 +127,21 @@ class TopicPagesIT {
   }
 
   @Test
+  void settingWithTheDefaultsValueDoesNotDiffer() throws Exception {
+    Map<String, String> settings = Map.of("cleanup.policy", "delete", "retention.ms", "86400000");
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", NODE.bootstrap()))) {
+      admin
+          .createTopics(List.of(new NewTopic("restored", 1, (short) 1).configs(settings)))
+          .all()
+          .get();
+    }
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/restored");
+    BROWSER.see("differs from the default");
+    BROWSER.see("1 of ");
+    gofka(0, "topics delete restored --yes -b " + NODE.bootstrap());
+  }
+
+  @Test
   void deadLettersAreOfferedOnce() throws Exception {
     gofka(0, "topics create jobs -b " + NODE.bootstrap());
     gofka(0, "topics create dlq.jobs -b " + NODE.bootstrap());
@@ -168,6 +184,10 @@ class TopicPagesIT {
 
   private static void recordIsEditedSentAgainAndFoundByAField() {
     BROWSER.click(Kind.BUTTON, "Show all records");
+    BROWSER.see("Gdańsk");
+    BROWSER.seeNot("Copy value");
+    BROWSER.seeNot("Filter");
+    chooseFirstRecord();
     BROWSER.click(Kind.BUTTON, "Send again");
     BROWSER.see("Nothing is edited.");
     BROWSER.type("Value", "{\"city\": \"Москва\"}");
@@ -175,11 +195,21 @@ class TopicPagesIT {
     BROWSER.click(Kind.BUTTON, "Send it");
     BROWSER.see("Written after");
     BROWSER.click(Kind.BUTTON, "Close");
+    BROWSER.click(Kind.BUTTON, "Hide the record");
+    BROWSER.seeNot("Copy value");
+    BROWSER.click(Kind.BUTTON, "Options");
     BROWSER.type("Filter", "value.city contains москва and key = customer-4711");
     BROWSER.type("Columns", "value.city");
     BROWSER.click(Kind.BUTTON, "Search");
     BROWSER.see("1 record found");
     assertTrue(BROWSER.url().contains("columns=value.city"), BROWSER.url());
+    BROWSER.click(Kind.BUTTON, "Options");
+    BROWSER.see("filter value.city contains москва and key = customer-4711 · columns value.city");
+  }
+
+  private static void chooseFirstRecord() {
+    String click = "const row = document.querySelector('tr[data-id]'); row?.click(); return !!row";
+    Await.until("a record is listed", () -> (Boolean) BROWSER.run(click));
   }
 
   private static void recordWithASchemaIsSentFoundAndEdited() {
@@ -208,6 +238,7 @@ class TopicPagesIT {
     BROWSER.open(
         Browser.pageOf(NODE.broker()) + "/topics/invoices/messages?filter=value.reason+exists");
     BROWSER.see("2 records found");
+    chooseFirstRecord();
     BROWSER.click(Kind.LINK, "invoices-value, version 1");
     BROWSER.see("Version 1 is Protobuf");
   }
@@ -394,6 +425,7 @@ class TopicPagesIT {
     BROWSER.see("Written after");
     BROWSER.click(Kind.BUTTON, "Close");
 
+    BROWSER.click(Kind.BUTTON, "Options");
     BROWSER.click(Kind.BUTTON, "Choose a schema");
     BROWSER.see("Nothing is registered");
     BROWSER.run(
@@ -413,6 +445,7 @@ class TopicPagesIT {
     BROWSER.type("Filter", "value.text = late");
     BROWSER.click(Kind.BUTTON, "Search");
     BROWSER.see("1 record found");
+    chooseFirstRecord();
     BROWSER.see("(chosen, Note)");
     BROWSER.see("Records that don’t fit the chosen schema");
     gofka(0, "topics delete notes --yes -b " + NODE.bootstrap());

@@ -79,7 +79,7 @@ class TransactionPagesIT {
     assertTrue(fetch("/metrics").toString().contains("gofka_last_stable_offset_lag_offsets 2\n"));
     BROWSER.press("g", "r");
     BROWSER.see("It holds back 2");
-    BROWSER.click(Kind.BUTTON, "End transaction of producer 900001");
+    BROWSER.click(Kind.BUTTON, "Abort transaction of producer 900001");
     BROWSER.seeNot("orphaned");
     assertTrue(
         kafka.admin().transactions().await().atMost(LIMIT).stream()
@@ -92,7 +92,7 @@ class TransactionPagesIT {
     try (var producer = producer("import/7")) {
       write(producer, "stock", "open");
       BROWSER.open(page + "/transactions?id=import%2F7");
-      BROWSER.see("End transaction of import/7");
+      BROWSER.see("Abort transaction of import/7");
       BROWSER.see("stock-0");
       Object status =
           BROWSER.run(

@@ -168,7 +168,7 @@ class RebalanceStoriesIT {
           "groups remove --yes " + group + " pod-3",
           "has no member with the id or instance id pod-3");
       BROWSER.click(Browser.Kind.BUTTON, "Remove pod-2");
-      BROWSER.click(Browser.Kind.BUTTON, "Remove it");
+      BROWSER.click(Browser.Kind.BUTTON, "Remove member");
       awaitOwned(first, PARTITIONS);
       prints(
           "groups history --last 1 " + group,

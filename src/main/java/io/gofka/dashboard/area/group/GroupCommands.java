@@ -149,7 +149,7 @@ final class GroupCommands {
     return client
         .carryOut(
             wanted.caller(),
-            "The positions of " + group + " in " + topic + " were not deleted.",
+            "The offsets of " + group + " in " + topic + " were not deleted.",
             gofka -> gofka.admin().planDeleteOffsets(group, topic))
         .map(done -> new Forgotten(group, topic));
   }

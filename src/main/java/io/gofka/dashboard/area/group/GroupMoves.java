@@ -157,10 +157,10 @@ final class GroupMoves {
               + "”. Use start, end, time, offset or shift.");
     }
     if (place.needsValue() && value.isEmpty()) {
-      throw new Refused(undone + " It isn’t known where to: fill in the number.");
+      throw new Refused(undone + " Give the time, offset or shift.");
     }
     if (place != Place.SHIFT && place.needsValue() && value.getAsLong() < 0) {
-      throw new Refused(undone + " " + value.getAsLong() + " is before the begin of all records.");
+      throw new Refused(undone + " " + value.getAsLong() + " is below 0.");
     }
     Optional<String> topic = wanted.optionalText("topic").filter(name -> !name.isEmpty());
     OptionalInt partition =
@@ -179,7 +179,7 @@ final class GroupMoves {
                 .map(name -> new ResetTarget(name, partition, position(place, value)))
                 .toList();
     if (steps.isEmpty()) {
-      throw new Refused(undone + " It has read nothing there yet. Choose a topic and a place.");
+      throw new Refused(undone + " It has no offsets there yet. Choose a topic.");
     }
     if (steps.size() > MAX_PLANS) {
       throw new Refused(
@@ -188,7 +188,7 @@ final class GroupMoves {
               + steps.size()
               + " partitions, and at most "
               + MAX_PLANS
-              + " can be moved at once. Choose a topic.");
+              + " can be reset at once. Choose a topic.");
     }
     return steps;
   }
@@ -238,7 +238,7 @@ final class GroupMoves {
 
   private Future<Plan> plan(Arguments wanted) {
     String group = wanted.text("group");
-    String undone = group + " can’t be moved there.";
+    String undone = "The offsets of " + group + " can’t be reset.";
     Optional<GroupLag> known = context.lags().of(group);
     return positions(wanted)
         .compose(positions -> plans(wanted.caller(), group, steps(wanted, undone, positions)))
@@ -327,7 +327,7 @@ final class GroupMoves {
 
   private Future<Changed> move(Arguments wanted) {
     String group = wanted.text("group");
-    String undone = group + " was not moved.";
+    String undone = "The offsets of " + group + " were not reset.";
     return positions(wanted)
         .compose(positions -> plans(wanted.caller(), group, steps(wanted, undone, positions)))
         .compose(
@@ -349,7 +349,7 @@ final class GroupMoves {
     boolean isUnknown = Failures.isOutcomeUnknown(cause);
     return new Refused(
         isUnknown ? Refused.Kind.NO_ANSWER : Refused.Kind.CONFLICT,
-        "Only %s of %s parts were moved%s. %s Look where the group stands before you repeat it."
+        "Only %s of %s parts were reset%s. %s Check the group's offsets before you repeat it."
             .formatted(
                 done, all, isUnknown ? ", and perhaps one more" : "", Failures.sentence(cause)));
   }

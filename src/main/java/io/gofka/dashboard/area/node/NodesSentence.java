@@ -48,13 +48,17 @@ record NodesSentence(String said, String rest) {
           storage(nodes));
     }
     String others =
-        count == 1 ? "" : " The other " + (count - 1) + (count == 2 ? " goes on." : " go on.");
+        count == 1
+            ? ""
+            : count == 2
+                ? " The other " + noun + " is up."
+                : " The other " + (count - 1) + " are up.";
     NodeTrouble first = troubles.get(0);
     return troubles.size() == 1
         ? new NodesSentence(
-            Words.capital(first.who()) + " needs a look.", "It " + rest(first) + "." + others)
+            Words.capital(first.who()) + " needs attention.", "It " + rest(first) + "." + others)
         : new NodesSentence(
-            troubles.size() + " of " + count + " nodes need a look.",
+            troubles.size() + " of " + count + " nodes need attention.",
             Words.capital(first.sentence()) + ".");
   }
 
@@ -95,7 +99,7 @@ record NodesSentence(String said, String rest) {
                     Locale.ROOT,
                     fullest.disk().freePart() < DiskChecks.SCARCE
                         ? "The disk of %s is nearly full: %.0f\u00a0GB are left."
-                        : "The fullest disk, that of %s, has %.0f\u00a0GB left.",
+                        : "The fullest disk is on %s, with %.0f\u00a0GB free.",
                     fullest.node().toLowerCase(Locale.ROOT),
                     fullest.disk().free() / GB))
         .orElse("");

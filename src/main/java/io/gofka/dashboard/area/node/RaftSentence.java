@@ -22,13 +22,13 @@ record RaftSentence(String said, String rest) {
     int majority = voters / 2 + 1;
     if (leader.isEmpty()) {
       return new RaftSentence(
-          "No controller leads.",
+          "There is no active controller.",
           troubles.size() > voters - majority
-              ? "At least " + majority + " of " + voters + " must answer before one can."
-              : "They elect one in term " + term + ".");
+              ? "At least " + majority + " of " + voters + " voters must answer for an election."
+              : "An election is under way in term " + term + ".");
     }
     return new RaftSentence(
-        leader.get() + " leads term " + term + ".", others(voters, troubles, behind));
+        leader.get() + " is active in term " + term + ".", others(voters, troubles, behind));
   }
 
   private static String others(int voters, List<NodeTrouble> troubles, int behind) {
@@ -41,20 +41,20 @@ record RaftSentence(String said, String rest) {
           + answer
           + " of "
           + voters
-          + (answer == majority ? " are just enough." : " are enough.");
+          + (answer == majority ? " voters are just a majority." : " voters are a majority.");
     }
     if (voters <= 1) {
-      return "It is the only one: without it, nothing about the cluster can change.";
+      return "It is the only controller: without it, the metadata can't change.";
     }
     if (behind > 0) {
       return behind
           + " of the other "
           + (voters - 1)
-          + (behind == 1 ? " copies" : " copy")
-          + " its last entries.";
+          + (behind == 1 ? " voters is" : " voters are")
+          + " catching up.";
     }
     return voters == 2
-        ? "The other one has its whole log."
-        : "The other " + (voters - 1) + " have its whole log.";
+        ? "The other voter is caught up."
+        : "The other " + (voters - 1) + " voters are caught up.";
   }
 }

@@ -83,15 +83,14 @@ record Health(
       return new Health(
               worse(now, Level.BAD),
               partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
-              cause(now).map(Words::capital).orElse("No replica that is in sync can be reached")
-                  + ".")
+              cause(now).map(Words::capital).orElse("No in-sync replica can be reached") + ".")
           .withManual("troubleshooting#a-partition-has-no-leader");
     }
     if (!now.controllerKnown()) {
       return new Health(
               worse(now, Level.BAD),
-              "No controller leads.",
-              "Records flow, but the cluster can't react to anything"
+              "There is no active controller.",
+              "Clients go on, but no leader can be elected"
                   + cause(now).map(why -> ": " + why).orElse("")
                   + ".")
           .withManual("troubleshooting#nodes-dont-work-together");
@@ -155,8 +154,8 @@ record Health(
             ? ""
             : number(more)
                 + (more == 1
-                    ? " more mirrored topic needs you. "
-                    : " more mirrored topics need you. ");
+                    ? " more mirrored topic needs attention. "
+                    : " more mirrored topics need attention. ");
     if (level != Level.OK) {
       return new Health(level, said, (rest + " " + first + " " + others).strip(), group, manual);
     }
@@ -275,7 +274,7 @@ record Health(
             : some + (few.all() == 1 ? " runs" : " run");
     String copies =
         placement.copiesInSync().isEmpty()
-            ? "fewer replicas than wanted"
+            ? "too few in-sync replicas"
             : placement.copiesInSync() + " replicas";
     Optional<String> cause = causeOf(now.troubles().stream().filter(NodeTrouble::broker).toList());
     if (cause.isEmpty() && !now.recovering().isEmpty()) {
@@ -325,7 +324,7 @@ record Health(
                         + " is "
                         + behind.behind()
                         + " behind"
-                        + (behind.losing() ? " and losing ground." : "."),
+                        + (behind.losing() ? ", and its lag grows." : "."),
                     Optional.of(behind.group()),
                     Optional.empty()))
         .orElseGet(

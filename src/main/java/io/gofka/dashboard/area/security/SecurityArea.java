@@ -111,7 +111,7 @@ public final class SecurityArea implements Area {
             asked -> {
               List<Acl> rule = List.of(Rules.read(asked));
               String warning = String.join("; ", AclWarnings.of(rule));
-              return change(asked, "No rule was added.", tools -> tools.acls().create(rule))
+              return change(asked, "No ACL was added.", tools -> tools.acls().create(rule))
                   .map(done -> warning.isEmpty() ? done : done.put("warning", warning));
             }),
         new Call(
@@ -124,7 +124,7 @@ public final class SecurityArea implements Area {
             RULE,
             asked -> {
               List<Acl> rule = List.of(Rules.read(asked));
-              return change(asked, "No rule was removed.", tools -> tools.acls().delete(rule));
+              return change(asked, "No ACL was removed.", tools -> tools.acls().delete(rule));
             }),
         new Call(
             "member.add",

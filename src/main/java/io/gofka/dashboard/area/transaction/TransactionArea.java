@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /** Open transactions, and ending one. */
 public final class TransactionArea implements Area {
-  private static final String UNDONE = "The transaction was not ended.";
+  private static final String UNDONE = "The transaction was not aborted.";
 
   private final DashboardContext context;
   private final OpenTransactions transactions;

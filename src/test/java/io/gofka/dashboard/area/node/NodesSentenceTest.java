@@ -37,7 +37,7 @@ class NodesSentenceTest {
     broker(1, 60);
     broker(2, 40);
     assertEquals(
-        "All 2 nodes answer. The fullest disk, that of broker 2, has 40\u00a0GB left.", said());
+        "All 2 nodes answer. The fullest disk is on broker 2, with 40\u00a0GB free.", said());
     broker(3, 5);
     assertEquals(
         "All 3 nodes answer. The disk of broker 3 is nearly full: 5\u00a0GB are left.", said());
@@ -49,9 +49,9 @@ class NodesSentenceTest {
     broker(2, 40);
     NodeTrouble killed = new NodeTrouble("broker 2", "is killed", true, true);
     assertEquals(
-        "Broker 2 needs a look. It is killed, on purpose. The other 1 goes on.", said(killed));
+        "Broker 2 needs attention. It is killed, on purpose. The other node is up.", said(killed));
     assertEquals(
-        "2 of 2 nodes need a look. Broker 2 is killed, on purpose.",
+        "2 of 2 nodes need attention. Broker 2 is killed, on purpose.",
         said(killed, new NodeTrouble("broker 1", "is fenced", false, true)));
   }
 

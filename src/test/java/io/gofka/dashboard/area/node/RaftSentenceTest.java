@@ -19,29 +19,31 @@ class RaftSentenceTest {
 
   @Test
   void saysWhetherTheOthersCouldLead() {
-    assertEquals("Controller 12 leads term 7. The other 2 have its whole log.", said(LEADER, 3, 0));
     assertEquals(
-        "Controller 12 leads term 7. 1 of the other 2 copies its last entries.",
+        "Controller 12 is active in term 7. The other 2 voters are caught up.", said(LEADER, 3, 0));
+    assertEquals(
+        "Controller 12 is active in term 7. 1 of the other 2 voters is catching up.",
         said(LEADER, 3, 1));
   }
 
   @Test
   void saysWhetherEnoughAreLeft() {
     assertEquals(
-        "Controller 12 leads term 7. Controller 13 has not answered for 8 s; 2 of 3 are just"
-            + " enough.",
+        "Controller 12 is active in term 7. Controller 13 has not answered for 8 s; 2 of 3 voters are just"
+            + " a majority.",
         said(LEADER, 3, 0, SILENT));
     assertEquals(
-        "Controller 12 leads term 7. Controller 13 has not answered for 8 s; 4 of 5 are enough.",
+        "Controller 12 is active in term 7. Controller 13 has not answered for 8 s; 4 of 5 voters are a majority.",
         said(LEADER, 5, 0, SILENT));
   }
 
   @Test
   void saysWhyNobodyLeads() {
     assertEquals(
-        "No controller leads. At least 2 of 3 must answer before one can.",
+        "There is no active controller. At least 2 of 3 voters must answer for an election.",
         said(Optional.empty(), 3, 0, SILENT, SILENT));
     assertEquals(
-        "No controller leads. They elect one in term 7.", said(Optional.empty(), 3, 0, SILENT));
+        "There is no active controller. An election is under way in term 7.",
+        said(Optional.empty(), 3, 0, SILENT));
   }
 }

@@ -214,7 +214,7 @@ class HealthTest {
                 Optional.empty()));
     assertSays(
         Level.BAD,
-        "No controller leads. Records flow, but the cluster can't react to anything: controller 12"
+        "There is no active controller. Clients go on, but no leader can be elected: controller 12"
             + " has not answered for 8 s.",
         health);
   }

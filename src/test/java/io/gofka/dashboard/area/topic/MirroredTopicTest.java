@@ -155,7 +155,7 @@ class MirroredTopicTest {
     assertTrue(headline().startsWith("warn The mirror of clicks is unsure."), headline());
     mirror("orders", topic -> topic.stopped(StopReason.DIVERGED, ""));
     assertEquals(
-        "bad The mirror of orders is stopped. 1 more mirrored topic needs you. All 4 partitions are healthy.",
+        "bad The mirror of orders is stopped. 1 more mirrored topic needs attention. All 4 partitions are healthy.",
         headline());
     assertEquals(List.of("orders", "clicks"), list("sort=state").getJsonArray("order").getList());
   }

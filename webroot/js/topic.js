@@ -9,7 +9,7 @@ export const addressOf = (topic, rest = '') => `/topics/${encodeURIComponent(top
 const duration = ms => (ms % 86_400_000 === 0 && ms > 0 ? `${ms / 86_400_000}${NB}${ms === 86_400_000 ? 'day' : 'days'}` : span(ms / 1000));
 
 /** A topic's retention for a table: 7 days; unlimited; compacted; 7 days, compacted. */
-export const kept = ({ keptMs, byKey }) => (keptMs === undefined ? 'unknown' : keptMs < 0 ? byKey ? 'compacted' : 'unlimited' : duration(keptMs) + (byKey ? ', compacted' : ''));
+export const kept = ({ keptMs, byKey }) => (keptMs === undefined ? 'not disclosed' : keptMs < 0 ? byKey ? 'compacted' : 'unlimited' : duration(keptMs) + (byKey ? ', compacted' : ''));
 
 /** The same for a sentence: retention 7 days; compacted. */
 export const retention = topic => (topic.byKey && topic.keptMs < 0 ? kept(topic) : `retention ${kept(topic)}`);

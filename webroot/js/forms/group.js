@@ -11,7 +11,7 @@ import { chooseTopic, clients, freeName, removal, topicNames } from '../traffic.
 const MOST_DRAWN = 4;
 const MOST_PARTITIONS = 12;
 const MOST_OTHERS = 30;
-const speeds = [['0', 'as fast as it can'], ['1000', '1,000 a second'], ['100', '100 a second'], ['10', '10 a second']];
+const speeds = [['0', 'unlimited'], ['1000', '1,000 a second'], ['100', '100 a second'], ['10', '10 a second']];
 
 function shares(name, partitions, members) {
   const drawn = Math.min(members, MOST_DRAWN);
@@ -48,7 +48,7 @@ export async function open({ id, topic }) {
       ${known ? '' : field('Name', html`<input name="id" autocomplete="off" spellcheck="false" value=${id ?? freeName('audit', groups)}>`)}
       ${chooseTopic(names, usual.topics[0])}
       ${field('Members', html`<input name="members" type="number" min="1" max="50" value=${usual.members}>`)}
-      ${field('Each member reads', html`<select name="speed">${options(speed, String(usual.speed))}</select>`)}</div>
+      ${field('Speed', html`<select name="speed">${options(speed, String(usual.speed))}</select>`)}</div>
       ${choice('from', 'Without a committed offset, start at', [['latest', 'the latest offset'], ['earliest', 'the earliest offset']], usual.from)}
       ${others(values).length ? html`<details class="more" ?open=${usual.topics.length > 1}><summary>More topics</summary>${repeat(others(values), name => name, name => html`
         <label class="check"><input type="checkbox" name=${`also:${name}`} ?checked=${usual.topics.slice(1).includes(name)}> ${name}</label>`)}</details>` : ''}

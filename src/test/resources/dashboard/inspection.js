@@ -136,7 +136,8 @@ async function overflows() {
   for (const [element, range] of textsIn(root)) {
     const box = !element.closest('.operators') && boxLeftBy(element, range.getBoundingClientRect());
     if (box) found.add(`the text of ${named(element)} leaves ${tag(box)}`);
-    if (element.closest('h1') && [...range.getClientRects()].some(line => buttons.some(button => overlap(line, button)))) found.add('a button covers the sentence');
+    const headline = element.closest('h1')?.getBoundingClientRect(); // Lines outside it are scrolled out of sight.
+    if (headline && [...range.getClientRects()].some(line => overlap(line, headline) && buttons.some(button => overlap(line, button) && overlap(headline, button)))) found.add('a button covers the sentence');
   }
   return [...found, ...cutTexts(root)];
 }

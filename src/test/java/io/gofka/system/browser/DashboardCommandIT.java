@@ -88,15 +88,17 @@ class DashboardCommandIT {
             "return [...document.querySelectorAll('.nav li')].map(li => li.dataset.nav).join(' ')"));
     follow("Events", "Changes between two polls");
     follow("Schemas", "No subject yet.");
-    follow("Groups", "Nobody reads here yet.");
+    follow("Groups", "No consumer group yet.");
     follow("Transactions", "No transaction is open.");
     follow("Nodes", "The node answers.", "log.retention.bytes");
     assertNotShown("No client is connected.");
-    follow("Security", "The brokers enforce 1 rule.", "may read orders");
+    follow("Security", "The brokers enforce 1 ACL.", "may read orders");
     follow("Doctor", "Checked at");
     follow("Topics", "7 days");
     follow("orders", "don’t tell clients who writes");
-    follow("Messages", "two books", "Who has read it");
+    follow("Messages", "two books");
+    BROWSER.run("document.querySelector('tr[data-id]').click()");
+    BROWSER.see("Who has read it");
     follow("Export", "Export records");
     assertNotShown("read-only");
     BROWSER.open(page + "/flow#create");
@@ -130,9 +132,9 @@ class DashboardCommandIT {
     follow("Groups", "The groups are not known.");
     follow("Transactions", "It is not known whether a transaction hangs.");
     follow(
-        "Security", "The rules are not known.", "The ACLs are unknown.", "The quotas are unknown.");
-    assertNotShown("Nobody has a limit.");
-    follow("Topics", "disks are unknown.", "an undisclosed time", "that your login may describe");
+        "Security", "The ACLs are not known.", "The ACLs are unknown.", "The quotas are unknown.");
+    assertNotShown("No quota is set.");
+    follow("Topics", "disks are unknown.", "not disclosed", "that your login may describe");
     assertNotShown("empty");
     assertNotShown("nobody");
     follow("orders", "Its readers are not known.");

@@ -112,7 +112,7 @@ class EveryPageIT {
 
     BROWSER.open(node.page().resolve(topic + "/messages").toString());
     BROWSER.click(Kind.BUTTON, "Options");
-    BROWSER.see("newest first");
+    BROWSER.see("Export");
     assertEquals(List.of(), new PageCrawl(BROWSER, Names.LONGEST).problemsOfThisPage());
   }
 

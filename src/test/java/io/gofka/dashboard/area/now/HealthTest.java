@@ -100,8 +100,8 @@ class HealthTest {
                 Optional.of(new Laggard("analytics", "42 s", true))));
     assertSays(
         Level.OK,
-        "All 24 partitions are healthy. Every broker answers. analytics is 42 s behind and losing"
-            + " ground.",
+        "All 24 partitions are healthy. Every broker answers. analytics is 42 s behind, and its lag"
+            + " grows.",
         health);
     assertEquals(Optional.of("analytics"), health.group());
   }

@@ -39,7 +39,7 @@ export function open(main, place) {
     const { q, topic } = query, register = withQuery('#register', { subject: topic && `${topic}-value` });
     const of = topic ? html` of <a href=${addressOf(topic)}>${topic}</a>` : nothing;
     return html`<section class="hero">${health(undefined, html`${found ? plural(found, 'subject') : 'No subject'}${of}${q ? ` ${found > 1 ? 'have' : 'has'} “${q}” in the name` : found ? '' : ' yet'}.`,
-      settings.mode === 'READWRITE' ? `By default: ${levels[settings.compatibility].replace(/^./, first => first.toLowerCase())}` : `The mode is ${settings.mode}. ${modes[settings.mode]}`)}
+      settings.mode === 'READWRITE' ? `The default compatibility is ${settings.compatibility}.` : `The mode is ${settings.mode}. ${modes[settings.mode]}`)}
       <div class="bar actions">${topic ? html`<a class="btn" href="/schemas">All subjects</a>` : html`<a class="btn" href=${withQuery('#registry', settings)}>Settings</a>`}<a class="btn main" href=${register}>Register schema</a></div></section>
       ${found > 10 || q !== undefined ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" value=${q ?? ''} @input=${filter}></label>` : nothing}
       ${found || !q ? html`<section class="panel">${found ? table(rows) : empty('A subject holds the versions of a schema.', 'Serializers register their schemas by themselves. Add Avro, Protobuf or JSON Schema here, or from a terminal:',

@@ -73,7 +73,7 @@ export class StreamsApp {
     const holder = app.holdsTimeBack;
     const trouble = holderLevels[holder?.cause] ? holder : undefined;
     return html`<section class="panel sapp"><header><h2>${app.name}: ${app.summary}</h2></header>
-        <div class="pad">${lastStop(app)}${doubts(app)}${holder ? html`<p class="note ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>` : nothing}${remarks(app)}
+        <div class="pad">${lastStop(app)}${doubts(app)}${holding(app)}${remarks(app)}
           ${graph(app, trouble?.subtopology, (width ?? innerWidth) - MARGINS)}</div></section>
       ${dropped(app.dropped ?? [])}
       ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>Phase</th><th class="num wide">Lag</th><th class="num wider" title="Since the task was opened">Late</th><th>Time</th></tr></thead>
@@ -91,6 +91,12 @@ const restored = task => `${task.restoredPercent} %${task.restoreLeftMs === unde
 
 const figures = task => [task.instance && `It is on ${task.instance}.`, task.restoredPercent !== undefined && `Restored: ${restored(task)}.`,
   task.behindMs !== undefined && `Its time is ${span(task.behindMs / 1000)} behind the clock.`].filter(Boolean).join(' ');
+
+/** The note keeps its place while no task holds time back, because that changes from second to second. */
+function holding({ holdsTimeBack: holder, instances, rows }) {
+  if (holder) return html`<p class="note holder ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>`;
+  return instances?.length && rows ? html`<p class="note holder quiet">No task is known to delay the results.</p>` : nothing;
+}
 
 function lastStop({ stopAgeMs, stopCause }) {
   if (stopAgeMs === undefined) return nothing;

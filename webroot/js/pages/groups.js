@@ -12,6 +12,7 @@ import { advice, headline, isUrgent, standstillWord } from '../lag-cause.js';
 import { empty, gapNotes, health, manual, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
 import { noOwner, offsets } from '../offsets.js';
+import { QueuePanel } from '../queue.js';
 import { rebalances } from '../rebalances.js';
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
@@ -33,6 +34,7 @@ export function open(main, place) {
   let query, list, group, chosen, named, listed, reveal, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing, ranking;
   const steady = new SteadyRows();
   const move = new GroupMove(() => draw());
+  const queue = new QueuePanel(() => draw());
   const application = new StreamsApp(() => draw());
 
   function begin({ params, query: asked }) {
@@ -80,6 +82,7 @@ export function open(main, place) {
 
   function draw() {
     application.follow(group, query.tasks);
+    queue.follow(group);
     if (failure) render(html`${health('bad', 'This list can’t be shown.', failure)}<p><a class="btn" href="/groups">Show all groups</a></p>`, main);
     else if (list?.known && (group?.known || !chosen)) render(page(), main);
     if (reveal && group?.known) {
@@ -93,7 +96,7 @@ export function open(main, place) {
   const page = () => html`<section class="hero">${gap('groups') && !group?.group ? health(undefined, chosen ? `Nothing is known of ${brief(chosen)}.` : 'The groups are not known.', gap('groups').kind === 'pending' ? gap('groups').why : '')
       : !list.groups && !chosen ? health(undefined, 'No consumer group yet.', 'A group appears when a consumer with a group.id connects.')
       : group?.group ? application.health() ?? headline(group) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
-    ${gapNotes('groups', 'offsets')}
+    ${gapNotes('groups', 'offsets')}${queue.notes()}
     ${group?.group && isUrgent(group) ? advice(group) : nothing}
     ${isLong() && named && group?.group ? html`<p><a class="btn" href=${withQuery('/groups', { ...query, p: '', tasks: '', find: '' })}>Back to the list of ${count(list.found)}</a></p>` : listing()}
     ${group?.group && (named || !isLong()) ? details() : nothing}`;
@@ -105,7 +108,7 @@ export function open(main, place) {
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
 
   const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}
-    <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${move.panel()}${members()}${isUrgent(group) ? nothing : advice(group)}</div></div></div>`;
+    <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${move.panel()}${queue.panel()}${members()}${isUrgent(group) ? nothing : advice(group)}</div></div></div>`;
 
   const table = () => html`<div class="scroll"><table class="glist steady groups"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Time lag', 'num')}
       <th class="ax">${axis(DAY, [0, 10, 600, DAY])}</th>${column('records', 'Offset lag', 'num')}<th>Last 15 min</th></tr></thead>
@@ -218,6 +221,7 @@ export function open(main, place) {
       stopGroup();
       move.close();
       application.close();
+      queue.close();
       clearTimeout(typing);
     },
   };

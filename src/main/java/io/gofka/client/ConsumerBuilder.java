@@ -68,7 +68,9 @@ public interface ConsumerBuilder<T> {
 
   /**
    * Instead of a group: a share group (KIP-932), whose members take single records from the same
-   * partitions, in no order. One handler runs at a time, or as many as {@link #concurrency} says.
+   * partitions, in no order. With the group's {@code gofka.share.key.order}, the records of each
+   * key come one after the other, also across members. One handler runs at a time, or as many as
+   * {@link #concurrency} says.
    *
    * <p>A record is accepted when its handler succeeds. After a failure it is released, and comes
    * again at any member, up to the broker's {@code share.delivery.count.limit}, 5 by default. With

@@ -16,7 +16,9 @@ import java.util.Optional;
  * RemoveRaftVoter, it asks the controller to check that the removal is safe. Only UnregisterBroker
  * is answered, and only if the broker leaves with a cordon. In a deletion of
  * AlterUserScramCredentials, it asks to remove the whole user: all passwords, delegation tokens,
- * connections and memberships. The user's result has the field if the controller knows it.
+ * connections and memberships. The user's result has the field if the controller knows it. In
+ * DescribeShareGroupOffsets for one group, it asks any broker for the {@link StoppedPartition}s
+ * that it leads, in place of the offsets.
  */
 public final class GofkaField {
   /** The first version of DescribeGroups with tagged fields. */

@@ -8,7 +8,7 @@
  * inspect} searches, filters and exports records. {@code input} reads records from files. {@code
  * clusterfile} makes a cluster match a file. {@code doctor} checks a connection and a cluster.
  * {@code loss} says what a change will delete. {@code schema}, {@code streams} and {@code tiered}
- * have what a command and its page share. {@code lag} tells why a group lags. {@code letters} sends
- * dead letters back.
+ * have what a command and its page share. {@code lag} tells why a group lags. {@code queue}
+ * describes a share group. {@code letters} sends dead letters back.
  */
 package io.gofka.tools;

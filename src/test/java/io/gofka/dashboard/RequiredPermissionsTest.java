@@ -95,6 +95,7 @@ class RequiredPermissionsTest {
         group.move COMMAND: READ GROUP g
         group.offsets FIGURES: DESCRIBE GROUP g
         group.plan FIGURES: DESCRIBE GROUP g
+        group.queue FIGURES: DESCRIBE GROUP g
         group.remove COMMAND: READ GROUP g
         group.skip COMMAND: READ GROUP g, READ TOPIC t
         group.skip.plan FIGURES: DESCRIBE GROUP g, READ TOPIC t

@@ -39,7 +39,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code gofka consume}: prints the records of topics. */
 @Command(
@@ -70,6 +72,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   private static final String READ_UNCOMMITTED = "read_uncommitted";
   private static final long MAX_LAST_BYTES = HeapShare.HEAP_BYTES / 3;
 
+  @Spec private CommandSpec spec;
   @Mixin private ClientConnection connection;
   @Mixin private FormatOptions formats;
   @Mixin private TopicChoice topics;
@@ -155,6 +158,13 @@ public final class ConsumeCommand implements Callable<Integer> {
           "Consume as a member of this group, until Ctrl-C. Begins at the committed offsets; a new group begins at --from. Commits the records that it has read, also those that --key, --search or --filter hide.")
   private String group;
 
+  @Option(
+      names = "--queue",
+      paramLabel = "GROUP",
+      description =
+          "Consume as a member of this share group, until Ctrl-C. Accepts each record that it has printed. 'gofka groups set-queue' sets where a new queue begins.")
+  private String queue;
+
   private Tools tools;
   private RecordDecoder decoder;
   private Optional<Columns> wildcardColumns;
@@ -232,12 +242,13 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   private void choosePrinter() {
     wildcardColumns = connection.checked(() -> output.wildcardColumns(connection, formats));
-    if ((follow || group != null) && (countBy != null || wildcardColumns.isPresent())) {
+    if ((follow || group != null || queue != null)
+        && (countBy != null || wildcardColumns.isPresent())) {
       throw connection.mistake(
           "%s needs a fixed range of records: leave out %s"
               .formatted(
                   countBy == null ? "A column with .*" : "--count-by",
-                  follow ? "--follow" : "--group"));
+                  follow ? "--follow" : group != null ? "--group" : "--queue"));
     }
     if (countBy != null) {
       printer = connection.checked(() -> output.counter(connection, formats, decoder, countBy));
@@ -254,7 +265,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     OffsetRanges ranges = found.ranges();
     TimeAsOffset.refuse(start, ranges.starts().values());
     TimeAsOffset.refuse(stop, ranges.ends().values());
-    boolean endless = follow || (group != null && !end);
+    boolean endless = follow || queue != null || (group != null && !end);
     // Without an end, an offline partition is waited for; a wrong address would never answer.
     if (ranges.starts().isEmpty()
         && (!endless || partitions.stream().anyMatch(PartitionLayout::hasLeader))) {
@@ -264,6 +275,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     RecordSource source;
     if (group != null) {
       source = member(kafka, start, ranges, watch);
+    } else if (queue != null) {
+      source = new QueueSource(topics.consumer(kafka).queue(queue).stream(), most());
     } else if (follow) {
       var added = new NewPartitions(lookup, partitions, fixed(start, began));
       source =
@@ -395,7 +408,32 @@ public final class ConsumeCommand implements Callable<Integer> {
     return group != null || !READ_UNCOMMITTED.equalsIgnoreCase(level);
   }
 
+  private void checkQueue() {
+    for (String option :
+        List.of(
+            "--group",
+            "--from",
+            "--to",
+            "--end",
+            "--last",
+            "--partition",
+            "--isolation-level",
+            "--key",
+            "--search",
+            "--filter")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw connection.mistake(
+            "A queue's member gets the records that the brokers choose, and accepts them all: leave out --queue, or "
+                + option
+                + (option.equals("--from") ? ". 'gofka groups set-queue' takes --from" : ""));
+      }
+    }
+  }
+
   private void checkCombinations() {
+    if (queue != null) {
+      checkQueue();
+    }
     if (follow && (to != null || end)) {
       throw connection.mistake("--follow has no end: leave out " + (end ? "--end" : "--to"));
     }

@@ -122,7 +122,7 @@ final class TopicChoice {
   ConsumerBuilder<KafkaRecord<byte[], byte[]>> consumer(Gofka kafka) {
     if (names.size() > 1 && names.stream().anyMatch(name -> name.startsWith("__"))) {
       throw new IllegalArgumentException(
-          "With --group, an internal topic can't be read together with other topics");
+          "With --group or --queue, an internal topic can't be read together with other topics");
     }
     return names.size() == 1
         ? kafka.consume(Topic.of(names.get(0), Codec.bytes(), Codec.bytes()))

@@ -28,12 +28,21 @@ import java.util.stream.Stream;
  * Shows groups: a list of them, or one with its members and its lag.
  *
  * @param history as the coordinator sends it; empty if it doesn't, or wasn't asked
+ * @param queue only for a share group that is shown in detail
  */
-record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
+record GroupReport(
+    GroupDetails group,
+    MeasuredLag measured,
+    Optional<JsonObject> history,
+    Optional<QueueReport> queue) {
   private static final String NONE = "-";
   private static final String UNKNOWN = "?";
   private static final String HELD = "HELD";
   private static final String NOT_READY = "NotReady";
+
+  GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
+    this(group, measured, history, Optional.empty());
+  }
 
   static void printList(List<GroupDetails> groups, PrintWriter out) {
     TextTable table = new TextTable("GROUP", "STATE", "MEMBERS", "TYPE").numbers("MEMBERS");
@@ -194,6 +203,11 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
     printSwitchedOff(List.of(group), out);
     printWithoutAge(List.of(this), out);
     history.flatMap(HistoryReport::unowned).ifPresent(out::println);
+    List<String> ofQueue = queue.map(QueueReport::lines).orElse(List.of());
+    if (!ofQueue.isEmpty()) {
+      out.println();
+      ofQueue.forEach(out::println);
+    }
     if (!measured.committedOffsets().isEmpty()) {
       out.println();
       printLag(out);
@@ -330,6 +344,7 @@ record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject
             .put("lagMs", time().map(Duration::toMillis).orElse(null))
             .put("heldBackRecords", records().map(known -> heldBack()).orElse(null))
             .put("partitions", partitions);
+    queue.ifPresent(known -> json.put("queue", known.json()));
     history.ifPresent(known -> json.put("unowned", known.getJsonObject("unowned")));
     return json;
   }

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
       ExplainLag.class,
       SkipRecord.class,
       ResetGroup.class,
+      SetQueue.class,
       RemoveMember.class,
       GroupsCommand.Delete.class,
       HelpCommand.class
@@ -105,11 +106,16 @@ public final class GroupsCommand implements Callable<Integer> {
         kafka -> {
           List<GroupReport> groups = new ArrayList<>();
           for (String name : names) {
+            GroupDetails group = GroupLookup.find(connection, kafka, name, commands);
+            boolean isQueue = group.type() == GroupDetails.Type.SHARE && !group.switchedOff();
             groups.add(
                 new GroupReport(
-                    GroupLookup.find(connection, kafka, name, commands),
+                    group,
                     connection.awaitKnown(Tools.of(kafka).groups().measuredLag(name)),
-                    connection.await(Tools.of(kafka).groups().history(name))));
+                    connection.await(Tools.of(kafka).groups().history(name)),
+                    isQueue
+                        ? Optional.of(QueueReport.read(connection, kafka, name))
+                        : Optional.empty()));
           }
           return new Listing<>("groups", groups, GroupReport::jsonDetailed)
               .printEach(connection, GroupReport::print);

@@ -47,7 +47,10 @@ public final class ShareAddresses {
    */
   public static final Address<ReleaseRecords, Void> SHARE_RELEASE = new Address<>("share.release");
 
-  /** The figures for the metrics. Answered by SharePartitionsVerticle, immediately. No errors. */
+  /**
+   * The figures for the metrics, and the stopped partitions. Answered by SharePartitionsVerticle,
+   * immediately. No errors.
+   */
   public static final Address<MeasureShares, MeasureShares.Measures> SHARE_MEASURE =
       new Address<>("share.measure");
 

@@ -7,6 +7,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Measures;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
+import io.gofka.protocol.StoppedPartition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ class ShareMetricsTest {
                   List.of(stopped(0), stopped(1)))));
 
   private static Stopped stopped(int partition) {
-    return new Stopped("workers", new TopicPartition("jobs", partition), 5, 1, 100);
+    return new Stopped(
+        "workers", new StoppedPartition(new TopicPartition("jobs", partition), 5, 1, 100));
   }
 
   @Test

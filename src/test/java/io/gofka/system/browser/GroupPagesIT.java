@@ -10,6 +10,7 @@ import io.gofka.client.Topic;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.FailingConsumer;
 import io.gofka.system.KafkaClients;
+import io.gofka.system.ShareQueue;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -17,6 +18,7 @@ import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,6 +105,30 @@ class GroupPagesIT {
     BROWSER.see("The offsets of billing are reset.");
     assertEquals(sent, lag("billing"));
     BROWSER.see("behind and has no members.");
+  }
+
+  @Test
+  @InLongRuns
+  void queueShowsItsSettingsAndTheKeyThatStopsAPartition() throws Exception {
+    try (var queue = new ShareQueue(NODE.bootstrap()).create(Map.of());
+        var producer = KafkaClients.producer(NODE.bootstrap(), Map.of("linger.ms", "100"))) {
+      queue.set("gofka.share.key.order", "true").set("share.record.lock.duration.ms", "60000");
+      for (int i = 0; i < 31_000; i++) {
+        var unused = producer.send(new ProducerRecord<>(queue.name, "customer-7", "a job"));
+      }
+      producer.flush();
+      queue.set("gofka.share.retry.backoff.ms", "900000");
+      var member = queue.member(ShareQueue.EXPLICIT);
+      ShareQueue.acknowledge(member, ShareQueue.next(member), record -> AcknowledgeType.RELEASE);
+
+      BROWSER.open(page + "/groups/" + queue.name);
+      BROWSER.see("15 minutes, doubling up to 15 minutes");
+      Await.until(
+          "the page names the key",
+          () ->
+              member.poll(ShareQueue.POLL).isEmpty()
+                  && BROWSER.text().contains("Offset 0 with the key “customer-7” holds back"));
+    }
   }
 
   @Test

@@ -18,10 +18,15 @@ import io.gofka.coordinator.group.share.DescribeShareOffsets;
 import io.gofka.coordinator.group.share.DescribeShareOffsets.Offset;
 import io.gofka.coordinator.group.share.DescribeShareOffsets.Query;
 import io.gofka.coordinator.group.share.DescribeShareOffsets.Result;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.MeasureShares;
+import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.StoppedPartition;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic;
@@ -43,9 +48,13 @@ import java.util.UUID;
 /**
  * DescribeShareGroupOffsets, key 90, versions 0 to 1: the start offsets of share groups (KIP-932).
  * v1 lag (KIP-1226). A group, topic or partition that doesn't exist is no error; its offset is -1.
+ *
+ * <p>Beyond Kafka: a request may ask for a group's stopped partitions, see {@link GofkaField}.
  */
 public final class DescribeShareGroupOffsetsHandler
     implements ApiHandler<DescribeShareGroupOffsetsRequest> {
+  private static final int MAX_STOPPED = 100;
+
   private final BrokerContext broker;
 
   public DescribeShareGroupOffsetsHandler(BrokerContext broker) {
@@ -60,6 +69,9 @@ public final class DescribeShareGroupOffsetsHandler
   @Override
   public Future<Reply> handle(DescribeShareGroupOffsetsRequest request, RequestContext context) {
     GroupApis.require(GroupType.SHARE, broker);
+    if (request.groups().size() == 1 && GofkaField.isIn(request.unknownTaggedFields())) {
+      return stopped(request.groups().get(0).groupId(), context);
+    }
     DescribeShareGroupOffsetsResponse response = new DescribeShareGroupOffsetsResponse();
     List<Query> queries = new ArrayList<>();
     List<DescribeShareGroupOffsetsResponseGroup> awaiting = new ArrayList<>();
@@ -88,6 +100,31 @@ public final class DescribeShareGroupOffsetsHandler
               }
               return Reply.of(response);
             });
+  }
+
+  /** How many records share a key tells of the topic's content, so that needs READ. */
+  private Future<Reply> stopped(String groupId, RequestContext context) {
+    broker.require(context, Operation.DESCRIBE, ResourceType.GROUP, groupId);
+    int shard = new ShareMember(groupId, "").shard(broker.shards());
+    return broker
+        .bus()
+        .request(ShareAddresses.SHARE_MEASURE.at(shard), new MeasureShares())
+        .map(
+            measures ->
+                measures.stopped().stream()
+                    .filter(each -> each.groupId().equals(groupId))
+                    .map(MeasureShares.Stopped::at)
+                    .filter(
+                        at ->
+                            broker.mayQuietly(
+                                context,
+                                Operation.READ,
+                                ResourceType.TOPIC,
+                                at.partition().topic()))
+                    .limit(MAX_STOPPED)
+                    .toList())
+        .map(stopped -> GofkaField.of(StoppedPartition.text(stopped)))
+        .map(field -> Reply.of(new DescribeShareGroupOffsetsResponse().unknownTaggedFields(field)));
   }
 
   /** Answers the named partitions as unknown, and returns those to ask the coordinator about. */

@@ -9,6 +9,7 @@ import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadResult;
+import io.gofka.protocol.StoppedPartition;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import java.util.List;
@@ -237,6 +238,19 @@ final class LoadedPartitionShell {
       lockTimerMs = core.nextExpiryMs();
       lockTimer = broker.after(lockTimerMs - broker.lockTimeMs(), this::onTime);
     }
+  }
+
+  /** See {@link KeyOrder#stoppedBy}. */
+  Optional<StoppedPartition> stopped() {
+    return core.keyOrder()
+        .flatMap(KeyOrder::stoppedBy)
+        .map(
+            by ->
+                new StoppedPartition(
+                    partition().topicPartition(),
+                    by.offset(),
+                    by.deliveryCount(),
+                    by.waitingRecords()));
   }
 
   boolean isAtRest() {

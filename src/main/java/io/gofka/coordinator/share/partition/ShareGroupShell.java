@@ -7,7 +7,6 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -140,24 +139,10 @@ final class ShareGroupShell {
   }
 
   List<Stopped> stopped() {
-    List<Stopped> stopped = new ArrayList<>();
-    if (rules.keyOrder()) {
-      forLoaded(
-          one ->
-              one.core()
-                  .keyOrder()
-                  .flatMap(KeyOrder::stoppedBy)
-                  .ifPresent(
-                      by ->
-                          stopped.add(
-                              new Stopped(
-                                  id,
-                                  one.partition().topicPartition(),
-                                  by.offset(),
-                                  by.deliveryCount(),
-                                  by.waitingRecords()))));
-    }
-    return stopped;
+    return partitions.values().stream()
+        .flatMap(one -> one.loaded().flatMap(LoadedPartitionShell::stopped).stream())
+        .map(at -> new Stopped(id, at))
+        .toList();
   }
 
   void onTimeSkipped() {

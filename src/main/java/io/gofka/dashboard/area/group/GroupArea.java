@@ -94,7 +94,9 @@ public final class GroupArea implements Area {
   @Override
   public List<Call> calls() {
     return Stream.of(
-            List.of(new RecordTimesCall(context).call()),
+            List.of(
+                new RecordTimesCall(context).call(),
+                new QueueCall(new ClientAnswers(context.client())).call()),
             new GroupMoves(context).calls(),
             new SkipCalls(new ClientAnswers(context.client())).calls(),
             new GroupCommands(new ClientAnswers(context.client())).calls())

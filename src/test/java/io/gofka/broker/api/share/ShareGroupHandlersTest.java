@@ -8,12 +8,22 @@ import io.gofka.broker.api.MessageText;
 import io.gofka.broker.api.RefusingAuthorizer;
 import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.common.PartitionId;
+import io.gofka.common.TopicPartition;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.MeasureShares.Measures;
+import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
+import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.coordinator.share.state.ShareState;
 import io.gofka.coordinator.share.state.ShareStateAddresses;
 import io.gofka.coordinator.share.state.StateOperation;
 import io.gofka.coordinator.share.state.StateResult;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.StoppedPartition;
+import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.gofka.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -135,6 +145,39 @@ class ShareGroupHandlersTest extends GroupBroker {
         "groups: [{errorCode: TOPIC_AUTHORIZATION_FAILED, groupId: g}]");
     assertAnswer(
         heartbeat, "{groupId: g, memberId: m, memberEpoch: -1}", "{memberId: m, memberEpoch: -1}");
+  }
+
+  @Test
+  void stoppedPartitionsAreShownOnlyInTopicsThatTheClientMayRead() throws Exception {
+    var visible = new StoppedPartition(new TopicPartition("topic", 1), 7, 2, 900);
+    var secret = new StoppedPartition(new TopicPartition("secret", 0), 8, 1, 500);
+    var all =
+        List.of(new Stopped("g", visible), new Stopped("g", secret), new Stopped("h", visible));
+    int shard = new ShareMember("g", "").shard(broker.context.shards());
+    broker.loop.run(
+        () ->
+            broker
+                .context
+                .bus()
+                .serve(
+                    ShareAddresses.SHARE_MEASURE.at(shard),
+                    any -> Future.succeededFuture(new Measures(Map.of(), Map.of(), all))));
+    var request =
+        new DescribeShareGroupOffsetsRequest()
+            .groups(List.of(new DescribeShareGroupOffsetsRequestGroup().groupId("g")))
+            .unknownTaggedFields(GofkaField.question());
+    var handler =
+        new DescribeShareGroupOffsetsHandler(
+            broker.context.withAuthorizer(
+                new RefusingAuthorizer(question -> question.matches("READ TOPIC secret"))));
+
+    var answer =
+        (DescribeShareGroupOffsetsResponse)
+            broker.ask(handler, request, 1, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS::readResponse);
+
+    assertEquals(
+        List.of(visible),
+        StoppedPartition.parse(GofkaField.in(answer.unknownTaggedFields()).orElseThrow()));
   }
 
   @Test

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.coordinator.share.partition.KeyedJobs.Kind;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
-import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
 import io.gofka.coordinator.share.state.ShareCoordinator;
+import io.gofka.protocol.StoppedPartition;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +42,14 @@ class KeyOrderBudgetTest extends SharePartitionScenario {
 
     assertTrue(accepted >= 100_000, accepted + " records have passed");
     assertTrue(state.rangeCount() < ShareCoordinator.MAX_BATCHES);
-    Stopped stopped = broker.measure().stopped().get(0);
+    StoppedPartition stopped = broker.measure().stopped().get(0).at();
     assertEquals(0, stopped.offset());
     assertEquals(accepted / 9.0, stopped.waitingRecords(), 1);
 
     changeLeader();
     assertEquals("0-0#2", fetch("stuck", atMost(1)));
     work();
-    assertEquals(0, broker.measure().stopped().get(0).offset());
+    assertEquals(0, broker.measure().stopped().get(0).at().offset());
     assertTrue(state.rangeCount() <= KeyOrder.MAX_RANGES);
     acknowledge("stuck", 0, 0, ACCEPT);
     assertEquals(List.of(), broker.measure().stopped());

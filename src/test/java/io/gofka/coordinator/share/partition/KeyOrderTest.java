@@ -11,6 +11,7 @@ import io.gofka.coordinator.share.partition.KeyedJobs.Kind;
 import io.gofka.coordinator.share.partition.message.AcquireRecords.Limits;
 import io.gofka.coordinator.share.partition.message.AcquireRecords.Mode;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
+import io.gofka.protocol.StoppedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Deque;
@@ -191,7 +192,10 @@ class KeyOrderTest extends SharePartitionScenario {
     jobs.append("b" + "a".repeat(99) + "c");
     assertEquals("0-1#1", fetch("x"));
     assertEquals(
-        List.of(new Stopped(ShareWorld.GROUP, ShareWorld.FIRST.topicPartition(), 1, 1, 48)),
+        List.of(
+            new Stopped(
+                ShareWorld.GROUP,
+                new StoppedPartition(ShareWorld.FIRST.topicPartition(), 1, 1, 48))),
         broker.measure().stopped());
     assertEquals(50, world.memory.keysLeft());
 

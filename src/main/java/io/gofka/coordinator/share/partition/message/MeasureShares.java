@@ -1,6 +1,6 @@
 package io.gofka.coordinator.share.partition.message;
 
-import io.gofka.common.TopicPartition;
+import io.gofka.protocol.StoppedPartition;
 import java.util.List;
 import java.util.Map;
 
@@ -19,18 +19,8 @@ public record MeasureShares() {
     DEAD_LETTER_WRITTEN
   }
 
-  /**
-   * A partition with a key order that has no record to deliver, and can't look further ahead.
-   *
-   * @param offset of the record that holds back the most records
-   * @param waitingRecords how many records wait for that record
-   */
-  public record Stopped(
-      String groupId,
-      TopicPartition partition,
-      long offset,
-      int deliveryCount,
-      int waitingRecords) {}
+  /** A stopped partition of this group. */
+  public record Stopped(String groupId, StoppedPartition at) {}
 
   /**
    * @param records since the start; a missing event has not happened

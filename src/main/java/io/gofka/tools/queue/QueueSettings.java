@@ -1,0 +1,91 @@
+package io.gofka.tools.queue;
+
+import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
+import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_KEY_ORDER;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS;
+import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
+import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
+
+import io.gofka.client.Setting;
+import io.gofka.common.SettingValues;
+import io.gofka.platform.config.ConfigKey;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The main settings of a share group. A setting that the cluster lacks is off.
+ *
+ * @param start the value of {@code share.auto.offset.reset}
+ * @param deliveryLimit empty if only the brokers have that setting, as in Kafka 4.2
+ * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
+ */
+public record QueueSettings(
+    String start,
+    boolean keyOrder,
+    long backoffMs,
+    long maxBackoffMs,
+    Optional<Integer> deliveryLimit,
+    Optional<String> deadLetterTopic,
+    boolean copiesDeadLetters) {
+
+  /** Begins a start that lies an ISO 8601 duration back. */
+  public static final String BY_DURATION = "by_duration:";
+
+  /**
+   * @param changed values that the cluster has taken, but may not show yet
+   */
+  static QueueSettings of(Map<String, Setting> all, Map<String, String> changed) {
+    Function<ConfigKey<?>, Optional<String>> value =
+        key ->
+            Optional.ofNullable(changed.get(key.name()))
+                .or(() -> Optional.ofNullable(all.get(key.name())).flatMap(Setting::value))
+                .map(String::trim)
+                .filter(text -> !text.isEmpty());
+    return new QueueSettings(
+        value.apply(SHARE_AUTO_OFFSET_RESET).orElse("latest"),
+        value.apply(GOFKA_SHARE_KEY_ORDER).map(Boolean::valueOf).orElse(false),
+        value.apply(GOFKA_SHARE_RETRY_BACKOFF_MS).map(Long::valueOf).orElse(0L),
+        value.apply(GOFKA_SHARE_RETRY_BACKOFF_MAX_MS).map(Long::valueOf).orElse(0L),
+        value.apply(SHARE_DELIVERY_COUNT_LIMIT).map(Integer::valueOf),
+        value.apply(ERRORS_DEADLETTERQUEUE_TOPIC_NAME),
+        value.apply(ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE).map(Boolean::valueOf).orElse(false));
+  }
+
+  /** For people: each setting's label with its value, in the order in which they are shown. */
+  public Map<String, String> inWords() {
+    Map<String, String> words = new LinkedHashMap<>();
+    words.put("Start", startInWords() + ", in partitions that it hasn't read");
+    words.put("Key order", keyOrder ? "on" : "off");
+    words.put(
+        "Backoff",
+        backoffMs == 0 ? "none" : time(backoffMs) + ", doubling up to " + time(maxBackoffMs));
+    words.put(
+        "Deliveries", deliveryLimit.map(most -> "at most " + most).orElse("as the brokers allow"));
+    words.put(
+        "Dead letters",
+        deadLetterTopic
+            .map(topic -> copiesDeadLetters ? topic : topic + ", without their records' content")
+            .orElse("none; records that are given up are dropped"));
+    return words;
+  }
+
+  private String startInWords() {
+    try {
+      return start.startsWith(BY_DURATION)
+          ? time(Duration.parse(start.substring(BY_DURATION.length())).toMillis()) + " ago"
+          : start;
+    } catch (DateTimeParseException | ArithmeticException unusual) {
+      return start;
+    }
+  }
+
+  private static String time(long durationMs) {
+    return SettingValues.inWords(GOFKA_SHARE_RETRY_BACKOFF_MS.name(), Long.toString(durationMs));
+  }
+}

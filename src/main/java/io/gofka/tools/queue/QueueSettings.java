@@ -1,16 +1,7 @@
 package io.gofka.tools.queue;
 
-import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
-import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
-import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_KEY_ORDER;
-import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
-import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS;
-import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
-import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
-
 import io.gofka.client.Setting;
 import io.gofka.common.SettingValues;
-import io.gofka.platform.config.ConfigKey;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
@@ -37,24 +28,29 @@ public record QueueSettings(
   /** Begins a start that lies an ISO 8601 duration back. */
   public static final String BY_DURATION = "by_duration:";
 
+  private static final String BACKOFF_MS = "gofka.share.retry.backoff.ms";
+
   /**
    * @param changed values that the cluster has taken, but may not show yet
    */
   static QueueSettings of(Map<String, Setting> all, Map<String, String> changed) {
-    Function<ConfigKey<?>, Optional<String>> value =
-        key ->
-            Optional.ofNullable(changed.get(key.name()))
-                .or(() -> Optional.ofNullable(all.get(key.name())).flatMap(Setting::value))
+    Function<String, Optional<String>> value =
+        name ->
+            Optional.ofNullable(changed.get(name))
+                .or(() -> Optional.ofNullable(all.get(name)).flatMap(Setting::value))
                 .map(String::trim)
                 .filter(text -> !text.isEmpty());
     return new QueueSettings(
-        value.apply(SHARE_AUTO_OFFSET_RESET).orElse("latest"),
-        value.apply(GOFKA_SHARE_KEY_ORDER).map(Boolean::valueOf).orElse(false),
-        value.apply(GOFKA_SHARE_RETRY_BACKOFF_MS).map(Long::valueOf).orElse(0L),
-        value.apply(GOFKA_SHARE_RETRY_BACKOFF_MAX_MS).map(Long::valueOf).orElse(0L),
-        value.apply(SHARE_DELIVERY_COUNT_LIMIT).map(Integer::valueOf),
-        value.apply(ERRORS_DEADLETTERQUEUE_TOPIC_NAME),
-        value.apply(ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE).map(Boolean::valueOf).orElse(false));
+        value.apply("share.auto.offset.reset").orElse("latest"),
+        value.apply("gofka.share.key.order").map(Boolean::valueOf).orElse(false),
+        value.apply(BACKOFF_MS).map(Long::valueOf).orElse(0L),
+        value.apply("gofka.share.retry.backoff.max.ms").map(Long::valueOf).orElse(0L),
+        value.apply("share.delivery.count.limit").map(Integer::valueOf),
+        value.apply("errors.deadletterqueue.topic.name"),
+        value
+            .apply("errors.deadletterqueue.copy.record.enable")
+            .map(Boolean::valueOf)
+            .orElse(false));
   }
 
   /** For people: each setting's label with its value, in the order in which they are shown. */
@@ -86,6 +82,6 @@ public record QueueSettings(
   }
 
   private static String time(long durationMs) {
-    return SettingValues.inWords(GOFKA_SHARE_RETRY_BACKOFF_MS.name(), Long.toString(durationMs));
+    return SettingValues.inWords(BACKOFF_MS, Long.toString(durationMs));
   }
 }

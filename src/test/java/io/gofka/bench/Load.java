@@ -255,9 +255,11 @@ final class Load {
                 0))) {
       long start = System.nanoTime();
       for (int i = 0; i < count; i++) {
-        waitUntil(start + i * (1_000_000_000L / RATE_PER_SECOND));
+        // The latency counts from this time, so that a stall of the producer is part of it.
+        long dueNanos = start + i * (1_000_000_000L / RATE_PER_SECOND);
+        waitUntil(dueNanos);
         byte[] value = payloads[i % payloads.length].clone();
-        ByteBuffer.wrap(value).putInt(i).putLong(System.nanoTime());
+        ByteBuffer.wrap(value).putInt(i).putLong(dueNanos);
         send(producer, new ProducerRecord<>(topic, value), failure);
       }
     }

@@ -27,10 +27,7 @@ final class SocketTransport implements Transport {
 
   @Override
   public Future<Void> write(ByteBuf frame) {
-    Future<Void> written = Channels.write(socket, frame);
-    // Vert.x would keep it until all answers that have arrived are handled, while the node is idle.
-    Channels.of(socket).flush();
-    return written;
+    return Channels.write(socket, frame);
   }
 
   @Override
@@ -47,6 +44,8 @@ final class SocketTransport implements Transport {
     Channel channel = Channels.of(socket);
     if (channel.isActive()) {
       channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      // An ordinary close would first wait until the node has read all frames.
+      channel.eventLoop().execute(() -> Channels.closeAbruptly(channel));
     }
   }
 

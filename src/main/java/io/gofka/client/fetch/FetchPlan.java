@@ -57,6 +57,7 @@ final class FetchPlan {
    * @param isSecond whether it needs the node's second connection
    * @param isIdle whether the node has nothing more of any partition, as far as known
    * @param maxBytes of all partitions in the answer
+   * @param readerMs how long the reader had held the loop when the request was made
    */
   record Ask(
       int nodeId,
@@ -64,6 +65,7 @@ final class FetchPlan {
       boolean isIdle,
       int maxBytes,
       long askedAtMs,
+      long readerMs,
       Map<TopicPartition, Part> parts) {
     List<Wanted> wanted() {
       return parts.values().stream().map(Part::wanted).toList();
@@ -91,6 +93,7 @@ final class FetchPlan {
   private final AnswerBytes answerBytes;
   private long bufferedBytes;
   private long lastTurn;
+  private long readerMs;
 
   FetchPlan(FetchSettings settings, RetryBackoff backoff) {
     this.settings = settings;
@@ -291,7 +294,7 @@ final class FetchPlan {
       return Optional.empty();
     }
     boolean isIdle = parts.values().stream().allMatch(part -> part.fetch().isAtEnd());
-    Ask ask = new Ask(node, isSecond, isIdle, answerBytes.limit(), nowMs, parts);
+    Ask ask = new Ask(node, isSecond, isIdle, answerBytes.limit(), nowMs, readerMs, parts);
     (isSecond ? second : first).put(node, ask);
     for (Part part : parts.values()) {
       wanted.remove(part.fetch());
@@ -308,11 +311,16 @@ final class FetchPlan {
         .min(Long::compare);
   }
 
+  /** The reader has held the loop. That time says nothing about the distance to a node. */
+  void onReaderBusy(long durationMs) {
+    readerMs += durationMs;
+  }
+
   /**
    * @param answers may lack partitions of which there is nothing new
    */
   List<Outcome> onAnswer(Ask ask, Map<TopicPartition, PartitionData> answers, long nowMs) {
-    long tookMs = nowMs - ask.askedAtMs();
+    long tookMs = Math.max(0, nowMs - ask.askedAtMs() - (readerMs - ask.readerMs()));
     answerBytes.onAnswer(answers.values(), tookMs);
     boolean hadRoom = AnswerBytes.of(answers.values()) < ask.maxBytes() / 2;
     var reply = new PartitionFetch.Reply(nowMs, tookMs, hadRoom);

@@ -280,6 +280,7 @@ public final class Fetcher {
       }
       handle(outcomes);
       tellEnds(ask);
+      plan.onReaderBusy(Clock.SYSTEM.nowMs() - nowMs);
     } else if (FetchSession.isLost(error)) {
       plan.onAnswer(ask, Map.of(), nowMs); // The next request begins a new session at once.
     } else {

@@ -11,6 +11,7 @@ import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.internal.PromiseInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -55,9 +56,14 @@ public final class Channels {
     ((NetSocketInternal) socket).messageHandler(bytes -> reader.accept((ByteBuf) bytes));
   }
 
-  /** Sends and releases the bytes. */
+  /**
+   * Sends the bytes at once, and releases them. Vert.x's own queue would hold them until all
+   * arrived bytes are handled, and would not release them when the connection ends.
+   */
   public static Future<Void> write(NetSocket socket, ByteBuf bytes) {
-    return ((NetSocketInternal) socket).writeMessage(bytes);
+    PromiseInternal<Void> written = ((ConnectionBase) socket).context().promise();
+    var unused = handlerContext(socket).writeAndFlush(bytes).addListener(written);
+    return written.future();
   }
 
   /** Closes a channel that has no event loop, which {@link Channel#close} needs. */

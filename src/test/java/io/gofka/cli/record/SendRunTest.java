@@ -8,6 +8,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Sender;
 import io.gofka.client.SentRecord;
+import io.gofka.system.process.Await;
 import io.gofka.tools.input.Records;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -15,6 +16,7 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class SendRunTest {
@@ -58,6 +60,24 @@ class SendRunTest {
     answers.get(2).complete(ANSWER);
     assertTrue(run.awaitAnswers(0));
     assertEquals(List.of(2L, 1L, 0L), List.of(run.sent(), run.failed(), run.open()));
+  }
+
+  @Test
+  void atMost8192RecordsAreUnderway() throws InterruptedException {
+    var input =
+        new FutureTask<Void>(
+            () -> {
+              while (true) {
+                run.send("line", 0, RECORD);
+              }
+            });
+    var reader = new Thread(input);
+    reader.start();
+
+    Await.until("the input waits", () -> reader.getState() == Thread.State.WAITING);
+    reader.interrupt();
+    reader.join();
+    assertEquals(8_192, run.open());
   }
 
   @Test

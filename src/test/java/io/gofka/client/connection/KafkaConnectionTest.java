@@ -24,7 +24,9 @@ import io.gofka.protocol.message.ProduceResponse;
 import io.gofka.support.Hang;
 import io.gofka.support.HeldTimers;
 import io.gofka.system.process.Await;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KafkaConnectionTest {
   private static final int LONG_MS = Hang.NEVER_MS;
@@ -352,6 +355,42 @@ class KafkaConnectionTest {
     paused.forEach(NetSocket::resume);
     Await.until("it is gone", () -> node.connections() == 0);
     assertEquals(1, node.asked.size(), "only ApiVersions has arrived");
+  }
+
+  /** The frames are larger than the buffers of both sockets, and the node never reads on. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void unsentFramesAreReleasedWhenTheConnectionEnds(boolean nodeEndsIt) throws Exception {
+    ScriptedNode node =
+        new ScriptedNode(
+            vertx,
+            asked -> {
+              asked.offer(7, 7, ApiKey.PRODUCE);
+              asked.from().pause();
+            });
+    KafkaConnection connection = open(node, settings(LONG_MS, 5, 5));
+    List<ByteBuf> frames = new CopyOnWriteArrayList<>();
+    onContext(
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            ByteBuf records = Unpooled.directBuffer(8_000_000).writeZero(8_000_000);
+            frames.add(records);
+            var topic = new TopicProduceData().name("t");
+            topic.partitionData().add(new PartitionProduceData().records(Payload.of(records)));
+            var request = new ProduceRequest().acks((short) -1).topicData(List.of(topic));
+            connection.send(ApiKey.PRODUCE, version -> request, ProduceResponse.class);
+          }
+          return Future.succeededFuture();
+        });
+
+    if (nodeEndsIt) {
+      Channel ofNode = Channels.of(node.asked.get(0).from());
+      ofNode.eventLoop().execute(() -> Channels.closeAbruptly(ofNode));
+    } else {
+      onContext(connection::close);
+    }
+
+    Await.until("all are released", () -> frames.stream().allMatch(frame -> frame.refCnt() == 0));
   }
 
   @Test

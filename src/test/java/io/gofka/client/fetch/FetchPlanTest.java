@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is fetched when, in virtual time. Node 1 leads partitions 0 to 9, node 2 the others. */
 class FetchPlanTest {
@@ -418,6 +420,24 @@ class FetchPlanTest {
     bytes.onAnswer(full, 1);
     bytes.onAnswer(full, 1);
     assertEquals(AnswerBytes.NEAR_BYTES, bytes.limit());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1", "0, 2"})
+  void timeOfASlowReaderDoesNotMakeAnswersLarger(long readerMs, int factor) {
+    Batches log = new Batches(0);
+    while (log.bytes().readableBytes() < AnswerBytes.NEAR_BYTES / 2) {
+      log.records(10_000);
+    }
+    plan.seek(A, 0);
+    Ask ask = only();
+
+    nowMs += 101;
+    plan.onReaderBusy(readerMs);
+    answer(ask, Map.of(A, records(log, Long.MAX_VALUE)));
+
+    plan.seek(A, 0);
+    assertEquals(factor * AnswerBytes.NEAR_BYTES, only().maxBytes());
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public enum Need {
   OPENSSL(debian("openssl")),
   PACKAGE_EXAMPLES("pytest, Vitest and the clients of the examples. Run .ci/install"),
   PODMAN("podman with its helpers, and mmdebstrap. Run .ci/install as root"),
+  POSTGRESQL("Debian's postgresql. Run .ci/install --long"),
   PROMETHEUS(debian("prometheus")),
   RCLONE(condaForge("rclone")),
   SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
@@ -162,6 +164,7 @@ public enum Need {
               && Files.isDirectory(NODE_EXAMPLE_MODULES)
               && Files.isExecutable(PYTHON_WITH_PYTEST);
       case PODMAN -> isOnPath("podman") && isOnPath("mmdebstrap");
+      case POSTGRESQL -> postgresPrograms().isPresent();
       case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
       case RCLONE -> isOnPath("rclone");
       case SCHEMA_CLIENTS -> hasSchemaClients();
@@ -194,6 +197,15 @@ public enum Need {
       case "" -> isOnPath("docker") && Files.isWritable(Path.of("/var/run/docker.sock"));
       default -> throw new AssertionError("gofka.containers is docker or podman, not " + chosen);
     };
+  }
+
+  /** Debian keeps the server's programs off the path, in a folder for each release. */
+  public static Optional<Path> postgresPrograms() {
+    return Stream.ofNullable(new File("/usr/lib/postgresql").listFiles())
+        .flatMap(Stream::of)
+        .map(release -> release.toPath().resolve("bin"))
+        .filter(programs -> Files.isExecutable(programs.resolve("postgres")))
+        .max(Path::compareTo);
   }
 
   private static boolean isOnPath(String program) {

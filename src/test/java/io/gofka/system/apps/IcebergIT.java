@@ -15,7 +15,6 @@ import io.gofka.system.process.MavenJars;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +50,9 @@ class IcebergIT {
         KafkaClients.createTopic(admin, TOPIC, PARTITIONS, Map.of());
         KafkaClients.createTopic(admin, "control-iceberg");
       }
-      connect.launch(
-          broker.bootstrap(),
-          Map.of("plugin.path", pluginPath(jars).toString(), "offset.flush.interval.ms", "1000"));
+      connect
+          .withPlugin("iceberg", jars)
+          .launch(broker.bootstrap(), Map.of("offset.flush.interval.ms", "1000"));
       connect.createConnector(
           "orders",
           new JsonObject(block("json"))
@@ -128,15 +127,6 @@ class IcebergIT {
     try (Stream<Path> files = Files.list(table.resolve("data"))) {
       return files.count();
     }
-  }
-
-  private static Path pluginPath(String jars) throws IOException {
-    Path plugins = TestFolders.create("plugins");
-    Path folder = Files.createDirectory(plugins.resolve("iceberg"));
-    for (Path jar : Stream.of(jars.split(File.pathSeparator)).map(Path::of).toList()) {
-      Files.copy(jar, folder.resolve(jar.getFileName()));
-    }
-    return plugins;
   }
 
   private static String block(String language) throws IOException {

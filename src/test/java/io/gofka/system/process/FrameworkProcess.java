@@ -48,7 +48,7 @@ public final class FrameworkProcess implements AutoCloseable {
     this(name, mainClass, Java::testClassPath);
   }
 
-  private FrameworkProcess(String name, String mainClass, Supplier<String> classPath) {
+  public FrameworkProcess(String name, String mainClass, Supplier<String> classPath) {
     this.classPath = classPath;
     this.mainClass = mainClass;
     this.folder = TestFolders.create(name);

@@ -346,9 +346,19 @@ final class PartitionSearch {
   }
 
   private static boolean follows(StoredPiece stored, ReadManifest read) {
-    return (stored.key().generation() > read.key().generation() || replaces(stored.key(), read))
-        && stored.piece().endOffset() > read.manifest().endOffset()
+    boolean isReplacing = replaces(stored.key(), read);
+    long keptEnd = isReplacing ? committedEnd(read) : read.manifest().endOffset();
+    return (isReplacing || stored.key().generation() > read.key().generation())
+        && stored.piece().endOffset() > keptEnd
         && roundOf(stored.mark()) >= read.round();
+  }
+
+  /** Where an uncommitted manifest ends without the piece that it has added. */
+  private static long committedEnd(ReadManifest read) {
+    List<Piece> pieces = read.manifest().pieces();
+    boolean hasAdded =
+        !pieces.isEmpty() && last(pieces).key().generation() == read.key().generation();
+    return hasAdded ? last(pieces).baseOffset() : read.manifest().endOffset();
   }
 
   /** A later leader uses a generation again only if its manifest was never committed. */

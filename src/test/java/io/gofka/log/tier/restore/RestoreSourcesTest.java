@@ -351,6 +351,21 @@ class RestoreSourcesTest {
     assertEquals("0-20 of 1", taken(plan()));
   }
 
+  /** After an unclean election, the two uploads have different records. */
+  @Test
+  void successorsUploadIsTakenAlthoughTheReplacedLeaderUploadedAsMuch() {
+    original.round();
+    original.upload(0, 2);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+
+    assertEquals(
+        original.key(0, 2, Kind.MANIFEST).toString(),
+        plan().command().partitions().get(0).manifest());
+  }
+
   /** With offsets 15 to 29, ten seconds ago. The fourth upload was never committed. */
   private void deleteTopic(String retentionMs) {
     original.round();

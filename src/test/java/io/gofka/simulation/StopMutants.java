@@ -2,7 +2,7 @@ package io.gofka.simulation;
 
 import java.util.List;
 
-/** Bugs of a stop in which many logs share one sync. The simulated brokers have too few logs. */
+/** Bugs of a stop in which many logs share one sync. */
 final class StopMutants {
   static final NamedTests TESTS = new NamedTests(List.of("log.shard.ReplicatedStopTest"));
 

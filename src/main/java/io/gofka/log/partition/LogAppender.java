@@ -73,18 +73,11 @@ final class LogAppender {
     begun = true;
     Segment first = segments.first();
     return new DiskTask() {
-      private boolean hasLeftFolder;
-
       @Override
       public void run() throws IOException {
         first.requireRoom();
-        try {
-          log.makeFolder();
-          first.create();
-        } catch (IOException | RuntimeException failure) {
-          hasLeftFolder = log.hasOwnFolder();
-          throw failure;
-        }
+        log.makeFolder();
+        first.create();
       }
 
       @Override
@@ -94,7 +87,7 @@ final class LogAppender {
 
       @Override
       public void discard() {
-        begun = hasLeftFolder;
+        begun = log.mayHaveFolder();
       }
     };
   }

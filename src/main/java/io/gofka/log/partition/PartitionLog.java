@@ -433,9 +433,9 @@ public final class PartitionLog {
     PartitionMetadata.createFolderUnsynced(disk, folder, partition);
   }
 
-  /** For a worker. */
-  boolean hasOwnFolder() {
-    return ownsFolder && disk.isFolder(folder);
+  /** Whether {@link #makeFolder} has begun to write. */
+  boolean mayHaveFolder() {
+    return ownsFolder;
   }
 
   /**

@@ -25,6 +25,9 @@ import java.util.OptionalLong;
  * without use.
  */
 public final class Segment {
+  /** How far the kernel may read beyond a read: two windows of the largest usual size. */
+  private static final int KERNEL_READ_AHEAD_BYTES = 16 << 20;
+
   /** An {@link AbortedTransaction} with its place in the list. */
   private static final int ABORTED_BYTES = 56;
 
@@ -575,14 +578,19 @@ public final class Segment {
   }
 
   /**
-   * Whether the range is verified and in memory. If verified bytes have left the page cache, all
-   * verifications end: the kernel's read-ahead is about to read their neighbours from the disk too.
+   * Whether the range is verified and in memory. If the range has left the page cache, the
+   * verifications of its neighbours end: the kernel is about to read those bytes ahead.
    */
   public boolean isServable(int position, int length, long nowMs) throws IOException {
     if (recent.covers(position, nowMs)) {
       return true;
     }
     if (!isVerified(position, length, nowMs)) {
+      int end = position + length;
+      int reach = (int) Math.min(Integer.MAX_VALUE, (long) end + KERNEL_READ_AHEAD_BYTES);
+      if (verified.overlap(end, reach, nowMs) && !file().isResident(position, length)) {
+        verified.remove(position, reach);
+      }
       return false;
     }
     boolean isResident = file().isResident(position, length);

@@ -65,7 +65,8 @@ final class VerifiedRanges {
     for (int i = ranges.size() - 1; i >= 0 && nowMs - ranges.get(i).atMs < JOINED_MS; i--) {
       Range range = ranges.get(i);
       if (range.from <= to && from <= range.to) {
-        ranges.set(i, new Range(Math.min(from, range.from), Math.max(to, range.to), range.atMs));
+        long earlierMs = Math.min(nowMs, range.atMs);
+        ranges.set(i, new Range(Math.min(from, range.from), Math.max(to, range.to), earlierMs));
         return;
       }
     }
@@ -99,6 +100,10 @@ final class VerifiedRanges {
       position = reached;
     }
     return true;
+  }
+
+  boolean overlap(int from, int to, long nowMs) {
+    return ranges.stream().anyMatch(range -> range.overlaps(from, to) && range.isValid(nowMs));
   }
 
   /** Removes these bytes. Of a range that reaches beyond them, the rest stays. */

@@ -79,6 +79,7 @@ public final class LogShardVerticle extends ImageVerticle {
   private final Clock clock;
   private final Supplier<UUID> uniqueIds;
   private final int pieceBytes;
+  private final int manyLogs;
   private final List<ImageChange> beforeStart = new ArrayList<>();
   private VertxLoop loop;
   private LogShard core;
@@ -135,10 +136,11 @@ public final class LogShardVerticle extends ImageVerticle {
         bucket,
         clock,
         UUID::randomUUID,
-        TieredPartition.PIECE_BYTES);
+        TieredPartition.PIECE_BYTES,
+        ShardClosing.MANY_LOGS);
   }
 
-  /** For simulations, which draw ids from a seed and upload small pieces. */
+  /** For simulations, which draw ids from a seed, upload small pieces, and have few logs. */
   LogShardVerticle(
       Bus bus,
       int shard,
@@ -151,7 +153,8 @@ public final class LogShardVerticle extends ImageVerticle {
       Optional<LazyBucket> bucket,
       Clock clock,
       Supplier<UUID> uniqueIds,
-      int pieceBytes) {
+      int pieceBytes,
+      int manyLogs) {
     super(bus);
     this.shard = shard;
     this.shards = shards;
@@ -164,6 +167,7 @@ public final class LogShardVerticle extends ImageVerticle {
     this.clock = clock;
     this.uniqueIds = uniqueIds;
     this.pieceBytes = pieceBytes;
+    this.manyLogs = manyLogs;
   }
 
   /** Empty until the log directories are read. */
@@ -443,7 +447,7 @@ public final class LogShardVerticle extends ImageVerticle {
     return new ShardResources(
         HeapShare.HEAP_BYTES,
         hasDisk,
-        ShardClosing.MANY_LOGS,
+        manyLogs,
         () -> directories.disks().areInMemory() ? List.of() : kernel.read(usable),
         durationMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(durationMs)),
         uniqueIds,

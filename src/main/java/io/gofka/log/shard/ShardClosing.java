@@ -124,7 +124,8 @@ final class ShardClosing {
 
   /**
    * The shared sync can miss a write error. For a log that another replica has, the lost write is
-   * then damage that the other replica repairs. Every other log syncs its segments too.
+   * then damage: the next start finds it, and the other replica has the records. Every other log
+   * syncs its segments too.
    */
   private static void onSynced(List<Closing> closings, boolean reportsErrors) {
     for (Closing closing : closings) {

@@ -82,6 +82,10 @@ final class ShardNewFolders {
     Iterator<ShardPartition> next = waiting.iterator();
     while (next.hasNext() && some.size() < CREATED_AT_ONCE) {
       ShardPartition partition = next.next();
+      // A directory that hangs must not hold up the partitions of another directory.
+      if (!some.isEmpty() && !partition.isIn(some.get(0).partition().directory())) {
+        continue;
+      }
       next.remove();
       if (partition.state() == LogState.SERVING
           && !partition.appends().isWriting()

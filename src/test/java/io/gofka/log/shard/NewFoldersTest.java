@@ -14,6 +14,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.ForwardingDisk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.support.Seeds;
@@ -35,7 +36,16 @@ class NewFoldersTest {
     final MemoryDisk memory = new MemoryDisk();
     final FaultyDisk faulty = new FaultyDisk(memory, "memory");
     final StoppingDisk stopping = new StoppingDisk(faulty);
-    final ShardFixture fixture = new ShardFixture(stopping);
+    final ShardFixture fixture =
+        new ShardFixture(
+            new ForwardingDisk(stopping) {
+              /** As a real disk answers after an I/O error. */
+              @Override
+              public boolean isFolder(String name) {
+                return !(hidesFolders && faulty.hasMetFault()) && super.isFolder(name);
+              }
+            });
+    boolean hidesFolders;
 
     Broker() throws IOException {
       fixture.host().manyLogs = PARTITIONS;
@@ -109,20 +119,22 @@ class NewFoldersTest {
     }
   }
 
+  /** A log that forgot its folder would get a second folder when it moves to another directory. */
   @Test
   void diskFaultAtAnyStepIsLeftToTheFirstAppend() throws IOException {
     boolean met = true;
     for (int at = 1; met; at++) {
       Broker broker = new Broker();
       broker.faulty.fail(Fault.EIO, at, false);
+      broker.hidesFolders = true;
       broker.beginCreation(TOPIC);
       broker.fixture.host().runAll();
       met = broker.faulty.hasMetFault();
       broker.faulty.heal();
+      broker.hidesFolders = false;
       for (int i = 0; i < PARTITIONS; i++) {
-        assertEquals(
-            broker.memory.isFolder(TOPIC.partition(i).toString()),
-            broker.fixture.log(TOPIC.partition(i)).isOnDisk());
+        boolean hasFolder = broker.memory.isFolder(TOPIC.partition(i).toString());
+        assertTrue(!hasFolder || broker.fixture.log(TOPIC.partition(i)).isOnDisk());
       }
       broker.assertWritable(TOPIC);
     }

@@ -128,7 +128,9 @@ public final class SimulatedShard {
             tier.map(Tier::bucket),
             clock,
             uniqueIds,
-            tier.map(Tier::pieceBytes).orElse(0));
+            tier.map(Tier::pieceBytes).orElse(0),
+            // About every second process stops and creates folders as if it had many logs.
+            brokerEpoch % 2 == 0 ? 1 : ShardClosing.MANY_LOGS);
   }
 
   public LogShardVerticle verticle() {

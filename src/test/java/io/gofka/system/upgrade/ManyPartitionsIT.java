@@ -3,7 +3,9 @@ package io.gofka.system.upgrade;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.disk.LogFiles;
 import io.gofka.support.Hang;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
@@ -13,11 +15,13 @@ import io.gofka.system.process.Cluster;
 import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.SegmentFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -54,9 +58,12 @@ class ManyPartitionsIT {
       }
       write(cluster, WRITTEN_FIRST, "first");
 
-      restart(cluster, EarlierRelease.LATEST.jar());
+      cluster.stop();
+      assertStopWasShared(cluster);
+      start(cluster, EarlierRelease.LATEST.jar());
       write(cluster, PARTITIONS, "second");
-      restart(cluster, GofkaProcess.jar());
+      cluster.stop();
+      start(cluster, GofkaProcess.jar());
 
       try (var consumer = KafkaClients.consumer(cluster.bootstrap(), Map.of())) {
         consumer.assign(
@@ -85,8 +92,24 @@ class ManyPartitionsIT {
     }
   }
 
-  private static void restart(Cluster cluster, Path jar) {
-    cluster.stop();
+  /**
+   * Only a shared stop leaves a short log without an index. Other file systems have no such stop.
+   */
+  private static void assertStopWasShared(Cluster cluster) throws IOException {
+    for (Broker node : cluster.nodes()) {
+      Path folder = SegmentFiles.folder(node, new TopicPartition(TOPIC, 0));
+      assertTrue(Files.exists(folder.resolve(LogFiles.SYNCED_OFFSET)));
+      boolean canShare = Set.of("ext4", "xfs").contains(Files.getFileStore(folder).type());
+      boolean hasFallenBack = node.log().contains("synced one by one");
+      try (var files = Files.list(folder)) {
+        assertEquals(
+            canShare && !hasFallenBack,
+            files.noneMatch(file -> file.toString().endsWith(LogFiles.INDEX)));
+      }
+    }
+  }
+
+  private static void start(Cluster cluster, Path jar) {
     cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(jar));
     cluster.start();
   }

@@ -520,7 +520,8 @@ public final class ShardReads {
             // Handled separately: an unreadable sector must not affect the other partitions.
             try {
               ReadPreparation.Result result = preparation.work().run();
-              results.add(() -> onPrepared(read, preparation, result));
+              long verifiedAtMs = loop.nowMs(); // The next partition's read may take long.
+              results.add(() -> onPrepared(read, preparation, result, verifiedAtMs));
             } catch (IOException failure) {
               failed.add(
                   () -> {
@@ -542,8 +543,9 @@ public final class ShardReads {
         });
   }
 
-  private void onPrepared(ActiveRead read, Preparation done, ReadPreparation.Result result) {
-    done.work().apply(result, failures, loop.nowMs());
+  private void onPrepared(
+      ActiveRead read, Preparation done, ReadPreparation.Result result, long verifiedAtMs) {
+    done.work().apply(result, failures, verifiedAtMs);
     long readableEnd = result.readableEnd(done.read().fetchOffset());
     done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range, readableEnd));
   }

@@ -58,6 +58,7 @@ final class CachedShard {
 
   private final Map<String, BitSet> evictedPages = new HashMap<>();
   private final Set<String> unreadableFiles = new HashSet<>();
+  private final Map<String, Long> delaysMs = new HashMap<>();
   private boolean hidesResidence;
 
   CachedShard(Path directory) throws IOException {
@@ -112,6 +113,11 @@ final class CachedShard {
 
   void failReads(TopicIdPartition partition) {
     unreadableFiles.add(LogFiles.segment(partition.toString(), 0));
+  }
+
+  /** The next read of the partition takes this time. */
+  void delayRead(TopicIdPartition partition, long durationMs) {
+    delaysMs.put(LogFiles.segment(partition.toString(), 0), durationMs);
   }
 
   /** As on Windows. */
@@ -192,6 +198,9 @@ final class CachedShard {
     public void read(ByteBuffer target, long position) throws IOException {
       if (unreadableFiles.contains(name)) {
         throw new IOException("Input/output error");
+      }
+      if (delaysMs.containsKey(name)) {
+        host.elapse(delaysMs.remove(name));
       }
       if (host.isOnWorker()) {
         counts.bytesReadByWorkers += target.remaining();

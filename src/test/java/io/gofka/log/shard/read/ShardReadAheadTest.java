@@ -60,11 +60,13 @@ class ShardReadAheadTest {
 
   @Test
   void consumersAtDifferentOffsetsOfAPartitionAreBothReadAhead() {
+    shard.fill(partition, 200); // The kernel's read-ahead doesn't reach the second consumer.
+    shard.evictLater();
     shard.consume(partition, 0, 20);
-    shard.consume(partition, 70, 90);
+    shard.consume(partition, 270, 290);
     shard.resetCounts();
     shard.consume(partition, 20, 50);
-    shard.consume(partition, 90, BATCHES);
+    shard.consume(partition, 290, 320);
     assertEquals(0, shard.counts.fetchesThatWaited);
   }
 

@@ -35,7 +35,11 @@ class SharedVerificationTest {
     partition = shard.fill("topic", BATCHES);
     shard.evictLater();
     shard.consume(partition, 0, BATCHES);
-    Path segment = directory.resolve(LogFiles.segment(partition.toString(), 0));
+    damage(partition);
+  }
+
+  private void damage(TopicIdPartition damaged) throws IOException {
+    Path segment = directory.resolve(LogFiles.segment(damaged.toString(), 0));
     try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap(new byte[] {1}), (long) DAMAGED * BATCH_BYTES + BATCH_BYTES / 2);
     }
@@ -73,6 +77,29 @@ class SharedVerificationTest {
     shard.fetch(partition, 0);
     shard.reload(partition, 10 * BATCH_BYTES);
     assertRefused(beginFetchOfDamage());
+  }
+
+  @Test
+  void recordsThatTheKernelLoadsAheadOfUnverifiedRecordsAreVerifiedAgain() throws IOException {
+    TopicIdPartition other = shard.fill("other", BATCHES);
+    shard.evictLater();
+    shard.consume(other, 20, BATCHES);
+    damage(other);
+    shard.evict();
+    shard.fetch(other, 0);
+    shard.reload(other, 10 * BATCH_BYTES);
+    assertRefused(shard.beginFetch(List.of(CachedShard.read(other, DAMAGED)), MIB));
+  }
+
+  @Test
+  void slowReadOfAnotherPartitionDoesNotProlongAVerification() throws IOException {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    TopicIdPartition slow = shard.fill("slow", 1);
+    shard.evictLater();
+    shard.delayRead(slow, 5_000);
+    shard.fetch(List.of(CachedShard.read(first, DAMAGED), CachedShard.read(slow, 0)), 4 * MIB);
+    damage(first);
+    assertRefused(shard.beginFetch(List.of(CachedShard.read(first, DAMAGED)), MIB));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.consume.Consumers;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.value.Place;
@@ -276,7 +277,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     if (group != null) {
       source = member(kafka, start, ranges, watch);
     } else if (queue != null) {
-      source = new QueueSource(topics.consumer(kafka).queue(queue).stream(), most());
+      source =
+          new QueueSource(Consumers.streamWithLocks(topics.consumer(kafka).queue(queue), most()));
     } else if (follow) {
       var added = new NewPartitions(lookup, partitions, fixed(start, began));
       source =

@@ -57,8 +57,7 @@ final class PrintRun {
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
   boolean run(RecordSource source, Gofka kafka) throws IOException {
     try (var reader =
-            new WaitingReader<Delivery<KafkaRecord<byte[], byte[]>>>(
-                it -> size(it.item()), source.maxDemand());
+            new WaitingReader<Delivery<KafkaRecord<byte[], byte[]>>>(it -> size(it.item()));
         CtrlC unused = new CtrlC(() -> end(reader, kafka))) {
       printer.begin(out);
       source.records().subscribe().withSubscriber(reader);

@@ -5,13 +5,8 @@ import io.gofka.client.KafkaRecord;
 import io.smallrye.mutiny.Multi;
 import java.time.Duration;
 
-/**
- * What a member of a share group gets. It has no end.
- *
- * @param maxDemand the records that will be printed: any further record would lose a delivery
- */
-record QueueSource(Multi<Delivery<KafkaRecord<byte[], byte[]>>> records, long maxDemand)
-    implements RecordSource {
+/** What a member of a share group gets. It has no end. */
+record QueueSource(Multi<Delivery<KafkaRecord<byte[], byte[]>>> records) implements RecordSource {
   @Override
   public boolean isDone(Duration idle) {
     return false;

@@ -20,11 +20,6 @@ interface RecordSource {
 
   void onRead(KafkaRecord<byte[], byte[]> record);
 
-  /** How many records to ask for in all. */
-  default long maxDemand() {
-    return Long.MAX_VALUE;
-  }
-
   static TopicPartition partitionOf(KafkaRecord<?, ?> record) {
     return new TopicPartition(record.topic(), record.partition());
   }

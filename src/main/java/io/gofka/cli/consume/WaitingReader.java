@@ -18,7 +18,6 @@ final class WaitingReader<T> implements Subscriber<T>, AutoCloseable {
   private static final int MAX_WINDOW = 2_000;
 
   private final ToIntFunction<T> sizeOf;
-  private final long firstDemand;
   private final ConcurrentLinkedQueue<T> items = new ConcurrentLinkedQueue<>();
 
   /** One for each item, and one for the end, so that a waiting thread wakes up. */
@@ -34,18 +33,7 @@ final class WaitingReader<T> implements Subscriber<T>, AutoCloseable {
   private int requested = FIRST_WINDOW;
   private double averageBytes = (double) BUFFER_BYTES / FIRST_WINDOW;
 
-  private long demandLeft;
-
   WaitingReader(ToIntFunction<T> sizeOf) {
-    this(sizeOf, Long.MAX_VALUE);
-  }
-
-  /**
-   * @param maxDemand how many items it asks for in all; at least 1
-   */
-  WaitingReader(ToIntFunction<T> sizeOf, long maxDemand) {
-    this.firstDemand = Math.min(FIRST_WINDOW, maxDemand);
-    this.demandLeft = maxDemand - firstDemand;
     this.sizeOf = sizeOf;
   }
 
@@ -55,7 +43,7 @@ final class WaitingReader<T> implements Subscriber<T>, AutoCloseable {
     if (abandoned) {
       upstream.cancel();
     } else {
-      upstream.request(firstDemand);
+      upstream.request(FIRST_WINDOW);
     }
   }
 
@@ -120,10 +108,8 @@ final class WaitingReader<T> implements Subscriber<T>, AutoCloseable {
     averageBytes += (sizeOf.applyAsInt(taken) - averageBytes) / FIRST_WINDOW;
     window = (int) Math.max(1, Math.min(MAX_WINDOW, BUFFER_BYTES / Math.max(1, averageBytes)));
     requested--;
-    if (requested <= window / 2 && demandLeft > 0) {
-      long more = Math.min(window - requested, demandLeft);
-      demandLeft -= more;
-      subscription.request(more);
+    if (requested <= window / 2) {
+      subscription.request(window - requested);
       requested = window;
     }
   }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The consumers of a client. May be used from any thread. */
@@ -136,7 +137,22 @@ public final class Consumers {
     return new StartedConsumer(loop, shell);
   }
 
+  /**
+   * As {@link ConsumerBuilder#stream} of a queue, for a subscriber that may block. The member
+   * renews the locks, and acquires at most this number of records in all.
+   */
+  public static <T> Multi<Delivery<T>> streamWithLocks(ConsumerBuilder<T> queue, long maxRecords) {
+    Builder<T> builder = (Builder<T>) queue;
+    return builder.consumers().stream(
+        builder.plan(), builder.item(), shell -> ((QueueShell) shell).keepLocks(maxRecords));
+  }
+
   <T> Multi<Delivery<T>> stream(ConsumerPlan described, Items<T> item) {
+    return stream(described, item, shell -> {});
+  }
+
+  private <T> Multi<Delivery<T>> stream(
+      ConsumerPlan described, Items<T> item, Consumer<Shell> prepare) {
     ConsumerPlan plan = described.withPolicy(HandlerPolicy.FOREVER); // There is no handler.
     return Multi.createFrom()
         .deferred(
@@ -144,14 +160,18 @@ public final class Consumers {
                 isClosed
                     ? Multi.createFrom().failure(closedFailure())
                     : Multi.createFrom()
-                        .publisher(subscriber -> subscribe(plan, item, subscriber)));
+                        .publisher(subscriber -> subscribe(plan, item, prepare, subscriber)));
   }
 
   private <T> void subscribe(
-      ConsumerPlan plan, Items<T> item, Subscriber<? super Delivery<T>> subscriber) {
+      ConsumerPlan plan,
+      Items<T> item,
+      Consumer<Shell> prepare,
+      Subscriber<? super Delivery<T>> subscriber) {
     UserContext context = loop.callersContext();
     Shell shell =
         shell(plan, plan.streamRules(), Guarantee.AT_LEAST_ONCE, context, DeliveryStream.ACKS_MS);
+    prepare.accept(shell);
     Deliveries<T> deliveries = new Deliveries<>(context, subscriber, item, shell);
     deliveries.onSubscribe(new DeliveryStream(loop, shell, deliveries));
     begin(shell, plan, deliveries, DeadLetters.directly(shell.cluster()));

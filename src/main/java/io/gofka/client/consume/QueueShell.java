@@ -92,6 +92,11 @@ final class QueueShell implements Shell, QueueClient.Listener {
     this.reports = new Relay<>(loop.own(), all -> then(() -> all.forEach(Runnable::run)));
   }
 
+  /** See {@link QueueCore#keepLocks}. Has to be called before {@link #begin}. */
+  void keepLocks(long maxRecords) {
+    core.keepLocks(maxRecords);
+  }
+
   @Override
   public ConsumerObserver observer() {
     return events.observer();

@@ -52,6 +52,10 @@ final class Backlog {
     sizeBytes += record.sizeBytes();
   }
 
+  int size() {
+    return records.size() + singles.size();
+  }
+
   void addSingles(List<HeldRecord> failed) {
     singles.addAll(failed);
   }
@@ -136,7 +140,7 @@ final class Backlog {
     int perWindow = Math.max(doneInWindow, doneInWindowBefore) - perTask();
     long ahead = Math.min(MAX_AHEAD, Math.max(perWindow, perRoundTrip()));
     long room = Math.min(freeHandlers, Integer.MAX_VALUE) * perTask() + Math.max(0, ahead);
-    return sizeBytes >= MAX_BYTES ? 0 : Math.max(0, room - records.size() - singles.size());
+    return sizeBytes >= MAX_BYTES ? 0 : Math.max(0, room - size());
   }
 
   private void moveWindow(long nowMs) {

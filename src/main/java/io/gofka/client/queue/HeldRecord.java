@@ -22,7 +22,7 @@ final class HeldRecord {
   /** Those of its failures that the policy doesn't count, because a codec could not work. */
   int outages;
 
-  /** False once a subscriber has the record: it renews the lock itself. */
+  /** False once the record is with a subscriber that renews the lock itself. */
   boolean isRenewedAutomatically = true;
 
   /** Why the lock has ended early; null while it holds. */

@@ -43,6 +43,9 @@ public final class QueueCore {
   /** Records that are locked for this member, unless one list is longer. */
   private static final int MAX_HELD = 10_000;
 
+  /** The same after {@link #keepLocks}: a tenth of a partition's locks, by default. */
+  private static final int MAX_KEPT = 200;
+
   private static final long STUCK_MS = 60_000;
 
   /** No broker allows a lower {@code share.delivery.count.limit}. */
@@ -60,7 +63,6 @@ public final class QueueCore {
   private final RetryBackoff backoff;
   private final RandomGenerator random;
   private final boolean isStream;
-  private final int maxHeld;
   private final Backlog backlog;
   private final Map<Integer, ShareSession> sessions = new TreeMap<>();
   private final Set<QueueTask> running = new LinkedHashSet<>();
@@ -70,6 +72,12 @@ public final class QueueCore {
 
   /** Handlers without a task, or the demand of a subscriber. */
   private long free;
+
+  private int maxHeld;
+  private boolean keepsLocks;
+
+  /** How many more records the subscriber takes in all; only after {@link #keepLocks}. */
+  private long recordsLeft;
 
   private boolean isPaused;
   private boolean isDraining;
@@ -84,6 +92,16 @@ public final class QueueCore {
     this.maxHeld = Math.max(MAX_HELD, rules.maxAhead());
     this.backlog = new Backlog(rules.lists(), rules.handlers());
     this.free = rules.handlers();
+  }
+
+  /**
+   * For a subscriber that may block, and ends after a number of records. Its locks are renewed. No
+   * record beyond that number is acquired, because each release uses up one of its deliveries.
+   */
+  public void keepLocks(long maxRecords) {
+    keepsLocks = true;
+    maxHeld = MAX_KEPT;
+    recordsLeft = maxRecords;
   }
 
   // ---- the cluster
@@ -253,12 +271,28 @@ public final class QueueCore {
     }
     beginTasks(nowMs);
     int maxRecords = maxRecordsOfEachBroker(nowMs);
-    for (ShareSession session : sessions.values()) {
-      session.next(maxRecords, nowMs).ifPresent(effects::add);
+    if (keepsLocks) {
+      askWithinLimit(maxRecords, nowMs);
+    } else {
+      sessions.values().forEach(session -> session.next(maxRecords, nowMs).ifPresent(effects::add));
     }
     List<QueueEffect> decided = List.copyOf(effects);
     effects.clear();
     return decided;
+  }
+
+  /** When fewer records are left than there are brokers, the brokers take turns. */
+  private void askWithinLimit(int maxRecords, long nowMs) {
+    List<ShareSession> inTurn = new ArrayList<>(sessions.values());
+    inTurn.sort(Comparator.comparingLong(ShareSession::fetchedAtMs));
+    long unasked =
+        recordsLeft - backlog.size() - inTurn.stream().mapToLong(ShareSession::numAsked).sum();
+    for (ShareSession session : inTurn) {
+      long share = unasked <= 0 ? 0 : 1 + (unasked - 1) / inTurn.size();
+      Optional<ShareRequest> request = session.next((int) Math.min(maxRecords, share), nowMs);
+      request.ifPresent(effects::add);
+      unasked -= request.map(ShareRequest::maxRecords).orElse(0);
+    }
   }
 
   private void endRests(long nowMs) {
@@ -292,7 +326,8 @@ public final class QueueCore {
         return;
       }
       free--;
-      task.get().records.forEach(record -> record.isRenewedAutomatically = !isStream);
+      recordsLeft -= task.get().size();
+      task.get().records.forEach(record -> record.isRenewedAutomatically = !isStream || keepsLocks);
       begin(task.get(), nowMs);
     }
   }

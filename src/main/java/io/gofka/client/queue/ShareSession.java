@@ -57,6 +57,8 @@ final class ShareSession {
   private long pausedUntilMs = Long.MIN_VALUE;
 
   private long sentAtMs;
+  private long fetchedAtMs = Long.MIN_VALUE;
+  private int sentMaxRecords;
 
   /** The shortest time to an answer: longer ones include waits for records. */
   private long roundTripMs = Long.MAX_VALUE;
@@ -82,6 +84,16 @@ final class ShareSession {
 
   int numHeld() {
     return held.size();
+  }
+
+  /** How many records the request under way may acquire. */
+  int numAsked() {
+    return isBusy ? sentMaxRecords : 0;
+  }
+
+  /** When the latest fetch was sent. */
+  long fetchedAtMs() {
+    return fetchedAtMs;
   }
 
   /** Known once the broker has answered. */
@@ -204,6 +216,10 @@ final class ShareSession {
             acks.ranges());
     known = next;
     sent = acks;
+    sentMaxRecords = maxRecords;
+    if (request.fetches()) {
+      fetchedAtMs = sentAtMs;
+    }
     isBusy = true;
     return Optional.of(request);
   }

@@ -123,17 +123,6 @@ class QueueCommandsTest {
   }
 
   @Test
-  void consumeAcceptsWhatItPrintsAndLeavesTheOtherRecordsTheirDeliveries() {
-    fill("jobs", 3, any -> null);
-    gofka(0, "groups set-queue jobs --from earliest");
-    gofka(0, "consume jobs --queue jobs --limit 1");
-
-    try (var member = ShareQueue.subscribe(NODE.address(), "jobs", ShareQueue.EXPLICIT)) {
-      assertEquals(List.of("1#1", "2#1"), ShareQueue.deliveries(ShareQueue.accept(member, 2)));
-    }
-  }
-
-  @Test
   void stoppedPartitionIsCountedAndNamedWithItsKey() {
     fill("orders", 31_000, offset -> offset == 0 ? "other" : "stuck");
     gofka(0, "groups set-queue orders --from earliest --key-order");

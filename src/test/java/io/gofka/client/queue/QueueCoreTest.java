@@ -91,6 +91,52 @@ class QueueCoreTest {
     assertTrue(request.maxRecords() > 3, "fast handlers get records ahead");
   }
 
+  private void startWithLocks(long maxRecords, Map<Integer, Set<TopicIdPartition>> leaders) {
+    start(Order.NONE, 0, HandlerPolicy.FOREVER);
+    core.keepLocks(maxRecords);
+    core.onLeaders(leaders);
+    core.addDemand(2_000);
+    decide();
+  }
+
+  @Test
+  void blockedSubscriberKeepsItsLocksAndLeavesMostLocksToOtherMembers() {
+    startWithLocks(Long.MAX_VALUE, Map.of(1, Set.of(JOBS)));
+    assertEquals(200, request.maxRecords());
+    deliver(200);
+    assertEquals(List.of(), decided(ShareRequest.class));
+
+    nowMs += LOCK_MS / 2;
+
+    assertAcknowledges(new Range(0, 199, AckType.RENEW));
+  }
+
+  @Test
+  void nothingIsFetchedAheadBeyondTheLimit() {
+    startWithLocks(5, Map.of(1, Set.of(JOBS)));
+    assertEquals(5, request.maxRecords());
+
+    deliver(5).forEach(task -> core.onDone(task, AckType.ACCEPT, nowMs));
+
+    assertAcknowledges(new Range(0, 4, AckType.ACCEPT));
+    assertEquals(0, request.maxRecords());
+  }
+
+  @Test
+  void brokersTakeTurnsForTheLastRecord() {
+    var other = new TopicIdPartition(JOBS.topicId(), "jobs", 1);
+    startWithLocks(1, Map.of(1, Set.of(JOBS), 2, Set.of(other)));
+
+    for (int nodeId : List.of(1, 2, 1)) {
+      assertEquals(List.of(request), effects);
+      assertEquals(nodeId, request.nodeId());
+      assertEquals(1, request.maxRecords());
+      nowMs += 500;
+      core.onAnswer(request, new ShareAnswer(LOCK_MS, List.of(), Map.of(), Map.of()), nowMs);
+      decide();
+    }
+  }
+
   @Test
   void recordInALongPauseOfItsPolicyIsStuck() {
     start(Order.KEY, 1, HandlerPolicy.of(FailurePolicy.skip().backoff(Duration.ofHours(1))));

@@ -12,6 +12,7 @@ import com.google.protobuf.StringValue;
 import com.sun.net.httpserver.HttpServer;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.RegistryCalls;
+import io.gofka.system.ShareQueue;
 import io.gofka.system.Shell;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -48,7 +49,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The commands as people use them: in a shell, joined by pipes, stopped by a signal. */
 class CommandLineIT {
   @RegisterExtension
-  static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("command-line"));
+  static final BrokerFixture FIXTURE =
+      new BrokerFixture(ShareQueue.quick(BrokerSettings.named("command-line")));
 
   private static final int PARTITIONS = 3;
 
@@ -293,6 +295,23 @@ class CommandLineIT {
     List<String> lines = head.out().lines().toList();
     assertEquals(3, lines.size(), head.out());
     assertEquals("0", lines.get(2));
+  }
+
+  @Test
+  void memberOfAQueueAcceptsOnlyWhatItPrintsAndTakesNothingBeyondItsLimit() throws Exception {
+    try (var queue = new ShareQueue(FIXTURE.bootstrap()).create(Map.of())) {
+      queue.send(IntStream.rangeClosed(1, 302).mapToObj(String::valueOf).toArray(String[]::new));
+      String consume = "gofka consume %1$s --queue %1$s".formatted(queue.name);
+      var unwritable = shell.run(consume + " > /dev/full");
+      assertTrue(unwritable.err().contains("The output can't be written"), unwritable.all());
+
+      assertEquals(
+          IntStream.rangeClosed(1, 300).mapToObj(String::valueOf).sorted().toList(),
+          sorted(shell.out(consume + " --limit 300")));
+
+      var rest = ShareQueue.accept(queue.member(ShareQueue.EXPLICIT), 2);
+      assertEquals(List.of("301#1", "302#1"), ShareQueue.deliveries(rest));
+    }
   }
 
   @Test

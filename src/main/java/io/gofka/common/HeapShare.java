@@ -19,8 +19,8 @@ public enum HeapShare {
   SHARE_PARTITIONS(8),
   /** The unfinished records of share groups that keep each key's order. */
   SHARE_KEYS(16),
-  /** The batches that one event loop has encoded for such groups, and not sent yet. */
-  SHARE_ANSWERS(32),
+  /** The batches that are encoded for such groups, until their deliveries are stored. */
+  SHARE_ANSWERS(16),
   /**
    * The state of each kind of coordinator: groups with their offsets, transactional ids, share
    * state. All kinds together have twice as much.

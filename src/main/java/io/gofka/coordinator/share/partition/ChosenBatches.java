@@ -72,14 +72,16 @@ final class ChosenBatches {
    * May inflate records, so it belongs on a worker thread.
    *
    * @param batches what the log has returned for a read at {@link #nextOffset}
+   * @param roomBytes by how much the batches may grow, apart from the one that is needed
    */
-  void add(ByteBuf read, List<LogBatch> batches) {
+  void add(ByteBuf read, List<LogBatch> batches, long roomBytes) {
+    long limitBytes = Math.min(maxBytes, sizeBytes + roomBytes);
     for (LogBatch batch : batches) {
       next = indexOf(batch.firstOffset());
       int end = indexOf(batch.endOffset());
       if (batch.deliverable() && end > next) {
         addBatch(new RecordBatch(read, batch.position()), end);
-        if (bytes.writerIndex() > maxBytes && (sizeBytes > 0 || !needsOneBatch)) {
+        if (bytes.writerIndex() > limitBytes && (sizeBytes > 0 || !needsOneBatch)) {
           full = true;
           return;
         }
@@ -120,6 +122,10 @@ final class ChosenBatches {
   /** Whether a batch was left out because of its size. */
   boolean isFull() {
     return full;
+  }
+
+  int sizeBytes() {
+    return sizeBytes;
   }
 
   ByteBuf bytes() {

@@ -1,6 +1,5 @@
 package io.gofka.coordinator.share.partition;
 
-import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.log.message.LogAddresses;
@@ -70,12 +69,9 @@ final class LogReadsShell {
     return 1 + MIN_READ_BYTES / Math.max(1, bytesPerRecord);
   }
 
-  /** The most that a request may collect from several reads. These bytes are on the heap. */
+  /** The most that a request may collect from several reads. */
   long maxBytes(Allowance allowance) {
-    long left =
-        Math.min(MAX_HELD_BYTES, HeapShare.SHARE_ANSWERS.of(HeapShare.HEAP_BYTES))
-            - broker.heldBytes();
-    return Math.min(Math.min(MAX_READ_BYTES, left), allowance.bytesLeft());
+    return Math.min(MAX_READ_BYTES, allowance.bytesLeft());
   }
 
   void onRead(List<LogBatch> batches) {

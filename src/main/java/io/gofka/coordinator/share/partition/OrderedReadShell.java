@@ -53,6 +53,7 @@ final class OrderedReadShell {
     long firstReadyOffset = order.nextOffset();
     var chosen = new ChosenBatches(offsets, owner.log().maxBytes(allowance), allowance.isUnused());
     return readChosen(chosen, MAX_READS)
+        .andThen(done -> broker.memory().addAnswerBytes(-chosen.sizeBytes()))
         // The choice may skip ready records. While the bucket is awaited, it must not be repeated.
         .andThen(done -> owner.log().extendWatch(offsets[0], firstReadyOffset))
         .map(
@@ -76,7 +77,7 @@ final class OrderedReadShell {
     return read(
             offset,
             Math.min(order.room(), LOOK_AHEAD_RECORDS),
-            (bytes, batches) -> new RecordKeys(offset, bytes, batches))
+            (bytes, batches) -> broker.decode(() -> new RecordKeys(offset, bytes, batches)))
         .map(
             keys -> {
               if (keys.isPresent() && isCurrent()) {
@@ -93,10 +94,7 @@ final class OrderedReadShell {
     return read(
             chosen.nextOffset(),
             chosen.nextSpan(owner.log().recordsInSmallestRead()),
-            (bytes, batches) -> {
-              chosen.add(bytes, batches);
-              return chosen;
-            })
+            (bytes, batches) -> add(chosen, bytes, batches))
         .compose(
             added ->
                 added.isPresent()
@@ -104,9 +102,24 @@ final class OrderedReadShell {
                     : Future.succeededFuture());
   }
 
-  /** Reads about this number of records, and has a worker decode them. Empty if there are none. */
+  /** Claims the heap before the worker fills it, because other partitions encode meanwhile. */
+  private Future<ChosenBatches> add(ChosenBatches chosen, ByteBuf bytes, List<LogBatch> batches) {
+    int sizeBefore = chosen.sizeBytes();
+    // Compressed anew, the records may take more than they do in the log.
+    long roomBytes = broker.memory().claimAnswerBytes(2L * bytes.readableBytes());
+    return broker
+        .decode(
+            () -> {
+              chosen.add(bytes, batches, roomBytes);
+              return chosen;
+            })
+        .andThen(
+            done -> broker.memory().addAnswerBytes(chosen.sizeBytes() - sizeBefore - roomBytes));
+  }
+
+  /** Reads about this number of records, and decodes them. Empty if there are none. */
   private <T> Future<Optional<T>> read(
-      long offset, long records, BiFunction<ByteBuf, List<LogBatch>, T> decode) {
+      long offset, long records, BiFunction<ByteBuf, List<LogBatch>, Future<T>> decode) {
     return owner
         .log()
         .read(offset, owner.log().bytesFor(records), rules.isolationLevel())
@@ -114,7 +127,7 @@ final class OrderedReadShell {
   }
 
   private <T> Future<Optional<T>> decode(
-      long offset, ReadResult read, BiFunction<ByteBuf, List<LogBatch>, T> decode) {
+      long offset, ReadResult read, BiFunction<ByteBuf, List<LogBatch>, Future<T>> decode) {
     List<LogBatch> batches;
     try {
       batches = isCurrent() ? partition.batchesOf(offset, read) : List.of();
@@ -127,8 +140,9 @@ final class OrderedReadShell {
     ByteBuf bytes = (ByteBuf) read.records().part();
     int heldBytes = bytes.readableBytes();
     broker.onHeld(heldBytes);
-    return broker
-        .decode(() -> Optional.of(decode.apply(bytes, batches)))
+    return decode
+        .apply(bytes, batches)
+        .map(Optional::of)
         .andThen(done -> broker.onHeld(-heldBytes));
   }
 }

@@ -30,7 +30,15 @@ final class ReservedRecordsShell {
     this.acquisition = acquisition;
     this.bytes = read.retainedSlice(acquisition.firstPosition(), acquisition.sizeInBytes());
     this.heldBytes = read.readableBytes();
-    broker.onHeld(heldBytes);
+    onHeld(heldBytes);
+  }
+
+  /** With a key order, the bytes are on the heap. */
+  private void onHeld(int moreBytes) {
+    broker.onHeld(moreBytes);
+    if (acquisition.isOrdered()) {
+      broker.memory().addAnswerBytes(moreBytes);
+    }
   }
 
   /**
@@ -64,7 +72,7 @@ final class ReservedRecordsShell {
   }
 
   void giveBack() {
-    broker.onHeld(-heldBytes);
+    onHeld(-heldBytes);
     bytes.release();
     partition.change(core -> core.giveBack(acquisition.lock()));
   }
@@ -77,7 +85,7 @@ final class ReservedRecordsShell {
   static AcquireRecords.Result deliver(List<ReservedRecordsShell> reads) {
     List<AcquireRecords.Range> ranges = new ArrayList<>();
     for (ReservedRecordsShell read : reads) {
-      read.broker.onHeld(-read.heldBytes);
+      read.onHeld(-read.heldBytes);
       read.partition.deliver(read.acquisition);
       ranges.addAll(read.acquisition.ranges());
     }

@@ -29,7 +29,7 @@ class KeyOrderBudgetTest extends SharePartitionScenario {
 
   @BeforeEach
   void setOrder() {
-    world.memory = new SharePartitionCount(10, 1_000_000);
+    world.memory = new SharePartitionCount(10, 1_000_000, 64 << 20);
     broker = world.start(1);
     set("gofka.share.key.order", true);
   }

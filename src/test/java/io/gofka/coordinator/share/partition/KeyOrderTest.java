@@ -186,8 +186,26 @@ class KeyOrderTest extends SharePartitionScenario {
   }
 
   @Test
+  void answersThatAreEncodedAtTheSameTimeShareTheHeapAndGiveItBack() {
+    world.memory = new SharePartitionCount(10, 100, 700);
+    world.time.workMs = () -> 10;
+    broker = world.start(1);
+    for (KeyedJobs each : List.of(jobs, new KeyedJobs(world.logs.get(1)))) {
+      List.of("ab", "cd", "ef", "gh").forEach(each::append);
+    }
+    Future<String> first = ask("x", atMost(9));
+    assigned = List.of(ShareWorld.SECOND);
+    Future<String> second = ask("y", atMost(9));
+    pass(WAIT_MS);
+
+    assertEquals("0-3#1", first.result());
+    assertEquals("second:0-1#1", second.result());
+    assertEquals(700, world.memory.claimAnswerBytes(Long.MAX_VALUE));
+  }
+
+  @Test
   void partitionsShareTheMemoryAndGiveItBack() {
-    world.memory = new SharePartitionCount(10, 100);
+    world.memory = new SharePartitionCount(10, 100, 64 << 20);
     broker = world.start(1);
     jobs.append("b" + "a".repeat(99) + "c");
     assertEquals("0-1#1", fetch("x"));

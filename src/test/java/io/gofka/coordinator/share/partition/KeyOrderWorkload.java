@@ -46,7 +46,7 @@ final class KeyOrderWorkload {
     this.switches = random.nextBoolean();
     world.settings.put(SETTING, "" + !switches);
     world.settings.put("share.isolation.level", "read_committed");
-    world.memory = new SharePartitionCount(100, random.nextInt(3) == 0 ? 0 : 100_000);
+    world.memory = new SharePartitionCount(100, random.nextInt(3) == 0 ? 0 : 100_000, 64 << 20);
     world.time.workMs = () -> random.nextInt(random.nextInt(20) == 0 ? 4_000 : 5);
   }
 

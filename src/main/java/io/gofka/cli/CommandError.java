@@ -11,6 +11,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.SettingValues;
 import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
+import io.gofka.tools.connect.ConnectException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -72,6 +73,13 @@ public record CommandError(String code, List<String> lines, String hint) {
     Throwable cause = Failures.original(thrown);
     if (cause instanceof RegistryException refusal) {
       return ofRegistry(refusal);
+    }
+    if (cause instanceof ConnectException failure) {
+      String remedy =
+          failure.kind() == ConnectException.Kind.LOGIN_REFUSED
+              ? " Give --connect-user or --connect-token-file."
+              : "";
+      return new CommandError(failure.code(), failure.getMessage() + remedy);
     }
     if (cause instanceof GofkaException failure) {
       String code = failure.code().orElse(kind(failure));

@@ -19,7 +19,7 @@ final class CommandGroups {
       List.of(
           "Start a cluster: server dev demo",
           "Topics and records: topics produce consume records schemas configs",
-          "Applications: groups transactions streams",
+          "Applications: groups transactions streams connectors",
           "Look after a cluster: cluster brokers dashboard doctor perf chaos kubernetes",
           "Keep a cluster in a file: export diff apply",
           "Access: users user-groups acls quotas certs",

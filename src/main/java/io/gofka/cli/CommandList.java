@@ -15,6 +15,7 @@ import io.gofka.cli.clusterfile.DiffCommand;
 import io.gofka.cli.clusterfile.ExportCommand;
 import io.gofka.cli.completion.CompletionCommand;
 import io.gofka.cli.config.ConfigsCommand;
+import io.gofka.cli.connect.ConnectorsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.dashboard.DashboardCommand;
 import io.gofka.cli.demo.DemoCommand;
@@ -57,6 +58,7 @@ enum CommandList {
   GROUPS(GroupsCommand.class, GroupsCommand.SUMMARY),
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
   STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),
+  CONNECTORS(ConnectorsCommand.class, ConnectorsCommand.SUMMARY),
   MIRROR(MirrorCommand.class, MirrorCommand.SUMMARY),
   BACKUP(BackupCommand.class, BackupCommand.SUMMARY),
   TIERED(TieredCommand.class, TieredCommand.SUMMARY),

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.cli.login.ConnectLogin;
 import io.gofka.cli.login.LoginOptions;
 import io.gofka.cli.login.ProfileOption;
 import io.gofka.cli.login.RegistryLogin;
@@ -57,6 +58,7 @@ public class ConnectionOptions extends CommandOutput {
 
   private ClientSecurity security;
   private RegistryLogin.Given registry;
+  private ConnectLogin.Given connect;
 
   private Map<String, String> environment = System.getenv();
 
@@ -127,6 +129,14 @@ public class ConnectionOptions extends CommandOutput {
       registry = checked(login()::registry);
     }
     return registry;
+  }
+
+  /** The workers of Kafka Connect. The first call may ask for a password. */
+  public final ConnectLogin.Given connect() {
+    if (connect == null) {
+      connect = checked(login()::connect);
+    }
+    return connect;
   }
 
   /** The dashboard that a profile or {@code --command-config} names. */

@@ -25,7 +25,8 @@
  * kubernetes} has the steps of the Helm chart.
  *
  * <p>{@code aside} has {@code gofka set-aside}, and {@code copy} has {@code gofka topics copy}.
- * {@code oauth} gets, keeps and renews the tokens of {@code gofka login}.
+ * {@code connect} has {@code gofka connectors}. {@code oauth} gets, keeps and renews the tokens of
+ * {@code gofka login}.
  *
  * <h2>Timeouts</h2>
  *

@@ -9,6 +9,7 @@
  * clusterfile} makes a cluster match a file. {@code doctor} checks a connection and a cluster.
  * {@code loss} says what a change will delete. {@code schema}, {@code streams} and {@code tiered}
  * have what a command and its page share. {@code lag} tells why a group lags. {@code queue}
- * describes a share group. {@code letters} sends dead letters back.
+ * describes a share group. {@code letters} sends dead letters back. {@code connect} manages Kafka
+ * Connect.
  */
 package io.gofka.tools;

@@ -33,6 +33,7 @@ final class CompletionWords {
           Map.entry("LANGUAGE", names(SchemaType.values())),
           Map.entry("COMPATIBILITY", names(Compatibility.values())),
           Map.entry("REGISTRY_MODE", names(Mode.values())),
+          Map.entry("CONNECTOR", "@connectors"),
           Map.entry("MIRROR", "@mirror"),
           Map.entry("APP", "@streams"),
           Map.entry("PROFILE", "@profiles"),

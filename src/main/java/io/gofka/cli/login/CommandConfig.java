@@ -96,7 +96,8 @@ public final class CommandConfig {
         .anyMatch(
             name ->
                 name.matches(".*\\.(password|secret|key|jaas.config)")
-                    || RegistryLogin.isSecret(name, values.get(name)));
+                    || RegistryLogin.isSecret(name, values.get(name))
+                    || ConnectLogin.isSecret(name, values.get(name)));
   }
 
   Map<String, String> values() {

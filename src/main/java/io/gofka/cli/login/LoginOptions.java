@@ -137,11 +137,14 @@ public final class LoginOptions {
       return new Given(options, environment, ProfileOption.choose(options, environment, PAGE));
     }
 
-    /** Takes nothing from other profiles, and no dashboard or registry from the environment. */
+    /**
+     * Takes nothing from other profiles, and no dashboard, registry or worker from the environment.
+     */
     public static Given forNewProfile(
         Function<String, Optional<String>> options, Map<String, String> environment) {
       Map<String, String> variables = new HashMap<>(environment);
       variables.remove(variableOf(RegistryLogin.URL));
+      variables.remove(variableOf(ConnectLogin.URL));
       variables.remove(variableOf(PAGE));
       return new Given(options, variables, Optional.empty());
     }
@@ -173,6 +176,15 @@ public final class LoginOptions {
     /** May ask for a password. */
     public RegistryLogin.Given registry() {
       return new RegistryLogin.Given(this);
+    }
+
+    /** May ask for a password. */
+    public ConnectLogin.Given connect() {
+      return new ConnectLogin.Given(this);
+    }
+
+    boolean isInCommandLine(String option) {
+      return options.apply(option).isPresent();
     }
 
     Optional<String> value(String option) {
@@ -216,6 +228,7 @@ public final class LoginOptions {
               : withMechanism(issuer);
       Map<String, String> all = config.with(bootstrap(), tls, login, page());
       registry().writeTo(all);
+      connect().writeTo(all);
       return all;
     }
 

@@ -7,12 +7,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads files with passwords and properties; they may be pipes. */
-final class SmallFiles {
+public final class SmallFiles {
   private static final int MAX_BYTES = 4 << 20;
 
   private SmallFiles() {}
 
-  static byte[] read(Path file) {
+  public static byte[] read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {

@@ -6,6 +6,7 @@ import io.gofka.cli.Listing;
 import io.gofka.cli.ProgramFile;
 import io.gofka.cli.chaos.PageAddress;
 import io.gofka.cli.login.CommandConfig;
+import io.gofka.cli.login.ConnectLogin;
 import io.gofka.cli.login.IssuerOptions;
 import io.gofka.cli.login.LoginOptions;
 import io.gofka.cli.login.Profiles;
@@ -159,6 +160,9 @@ public final class ProfilesCommand implements Callable<Integer> {
 
     @ArgGroup(validate = false, heading = "%nSchema registry:%n")
     private RegistryLogin registry;
+
+    @ArgGroup(validate = false, heading = "%nKafka Connect:%n")
+    private ConnectLogin connect;
 
     @Override
     public Integer call() {

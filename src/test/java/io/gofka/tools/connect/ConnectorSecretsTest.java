@@ -1,0 +1,87 @@
+package io.gofka.tools.connect;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectorSecretsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          pin | 1234 | (hidden)
+          database.password | s3 | (hidden)
+          aws.secret.access.key | s3 | (hidden)
+          gcs.credentials.json | {} | (hidden)
+          value.converter.basic.auth.user.info | ann:s3 | (hidden)
+          consumer.override.sasl.jaas.config | Module required; | (hidden)
+          connection.uri | mongodb://ann:s/3@x@db:1/shop | mongodb://(hidden)@db:1/shop
+          connection.url | jdbc:pg://db/shop?password=s3&ssl=true | jdbc:pg://db/shop?password=(hidden)&ssl=true
+          connection.url | jdbc:sqlserver://db;Password={s;3};a=b | jdbc:sqlserver://db;Password=(hidden);a=b
+          connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
+          http.headers | Authorization: Bearer s3 | Authorization: (hidden)
+          body | {"apiKey": "s 3"} | {"apiKey": (hidden)}
+          pem | a -----BEGIN PRIVATE KEY-----s3-----END PRIVATE KEY----- b | a (hidden) b
+          database.password | ${file:/a:password} | ${file:/a:password}
+          connection.url | jdbc:pg://db?password=${env:P} | jdbc:pg://db?password=${env:P}
+          connection.url | jdbc:pg://db:5432/shop?ssl=true | jdbc:pg://db:5432/shop?ssl=true
+          oauth.token.endpoint.url | https://login/a | https://login/a
+          transforms.key.fields | id | id
+          """)
+  void settingIsShownWithoutItsSecret(String name, String value, String shown) {
+    assertEquals(
+        Map.of(name, shown), new ConnectorSecrets(Map.of(name, value), Set.of("pin")).shown());
+  }
+
+  @Test
+  void traceLosesTheSecretsOfTheSettingsInEachForm() {
+    var secrets =
+        new ConnectorSecrets(
+            Map.of("pin", "a long pin/42", "password", "postgres", "url", "db://ann:s%403@db"),
+            Set.of("pin"));
+    assertEquals(
+        "org.postgresql: (hidden), x(hidden), (hidden), (hidden), token=(hidden)",
+        secrets.hideIn(
+            "org.postgresql: postgres, xa long pin/42, a+long+pin%2F42, s@3, token=other"));
+  }
+
+  @Test
+  void causeIsTheRootOfTheTraceAndNotASuppressedException() {
+    String trace =
+        """
+        org.a.ConnectException: Tolerance exceeded
+        \tat a.B.c(B.java:1)
+        Caused by: org.b.SqlException: No table
+          Position: 13
+        \tat a.B.c(B.java:2)
+        \tSuppressed: org.c.Other: later
+        \tCaused by: org.c.Deeper: later
+        """;
+    assertEquals("SqlException: No table Position: 13", Failure.of(trace).cause());
+  }
+
+  @Test
+  void rootCauseOfJavaItselfIsToldWithTheExceptionThatNamesTheAddress() {
+    String trace =
+        "org.a.Outer: Failed\nCaused by: org.b.Sql: No connection to db:1\n\tat a.B.c(B.java:2)"
+            + "\nCaused by: java.net.ConnectException: Connection refused\n\t... 3 more";
+    assertEquals(
+        "ConnectException: Connection refused; Sql: No connection to db:1",
+        Failure.of(trace).cause());
+  }
+
+  @Test
+  void hugeTraceIsBoundedAndKeepsItsEnd() {
+    String trace = "a.B: " + "://x:password".repeat(20_000) + "\nCaused by: a.Root: the end";
+    Failure failure = Failure.of(ConnectorSecrets.UNKNOWN.hideIn(trace));
+    assertEquals("Root: the end", failure.cause());
+    assertTrue(failure.trace().length() < 21_000 && failure.trace().endsWith("the end"));
+  }
+}

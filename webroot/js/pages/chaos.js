@@ -139,7 +139,7 @@ export function open(main, { query }) {
     const marks = [];
     lines.forEach((line, i) => {
       const near = marks.at(-1);
-      if (near && x(line.at) - near.x < (innerWidth < 640 ? 0.13 : 0.045)) near.last = i + 1;
+      if (near && x(line.at) - near.x < (innerWidth < 640 ? 0.17 : 0.085)) near.last = i + 1;
       else marks.push({ x: x(line.at), level: line.level, first: i + 1, last: i + 1 });
     });
     const every = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600].find(s => width / 1000 / s <= 6) ?? 7200;

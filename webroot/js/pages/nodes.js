@@ -47,9 +47,9 @@ function requests(apis) {
   const all = Object.entries(apis).sort(([a], [b]) => first(a) - first(b) || (a < b ? -1 : 1));
   if (!all.length) return html`<p class="pad quiet">There was no request in the last seconds.</p>`;
   return html`<div class="plags reqs"><div class="axis">${[[0, '0'], [1, '1 ms'], [10, '10 ms'], [100, '100 ms'], [1000, '1 s']].map(([ms, text]) => html`<span ${css({ '--x': along(ms) })}>${text}</span>`)}</div>
-    ${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors/s</span>` : senders[name] ?? 'all clients'}</span>
+    <div class="window" role="region" tabindex="0" aria-label="Requests by API">${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors/s</span>` : senders[name] ?? 'all clients'}</span>
       ${p99 === undefined ? html`<div class="range off"></div>` : html`<div class="range" ${css({ '--a': along(p50), '--b': along(p99) })} title="median ${brief(p50)} ms, p99 ${brief(p99)} ms"><i></i><span class="sr">median ${brief(p50)} ms, p99 ${brief(p99)} ms</span></div>`}
-      <span class="t">${brief(rate)}</span></div>`)}
+      <span class="t">${brief(rate)}</span></div>`)}</div>
     <p class="small quiet hint">A bar shows the latency from the median to the 99th percentile, and the number is requests a second. The time of a fetch includes its wait for new records.</p></div>`;
 }
 
@@ -78,12 +78,12 @@ const facts = (name, node) => html`<dl class="facts">
   ${gap('internals') ? fact('Load', 'unknown: nodes don’t tell clients about requests, connections and memory') : nothing}
   ${node.lost ? html`<dt>No answer</dt><dd>${node.lost}</dd>` : nothing}</dl>`;
 
-function connections(clients) {
+function connections({ clients, connections: open }) {
   const all = Object.entries(clients);
   return html`<section class="panel"><header><h2>Connections</h2><span class="quiet small">${all.length ? 'with the most traffic' : nothing}</span></header>
     <div class="scroll window clients" role="region" tabindex="0" aria-label="Connections"><table class="glist steady dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Sends</th><th class="num wide">Receives</th><th class="num wide">Age</th></tr></thead>
     <tbody>${all.length ? all.map(([, one]) => html`<tr><td class="full-name">${one.client || 'no client id'}</td><td>${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
-      : html`<tr><td colspan="2" class="quiet">No client is connected.</td></tr>`}</tbody></table></div></section>`;
+      : html`<tr><td colspan="2" class="quiet">${open ? 'Loading the connections.' : 'No client is connected.'}</td></tr>`}</tbody></table></div></section>`;
 }
 
 /** What clients measure themselves, if a subscription asks them to push it. */
@@ -103,7 +103,7 @@ function detail(name, node) {
       ${ifReported(html`<section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by API</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>`)}
       <section class="panel"><header class="wraps"><h2>${gap('internals') ? node.name : 'This node'}</h2>${node.broker && !gap('moves') ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain</a>` : nothing}${(node.broker || node.controller) && !gap('moves') ? html`<a class="btn tiny ${node.broker ? '' : 'push'}" href="#remove?node=${node.id}">Remove</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker || node.controller ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
-    ${node.clients ? connections(node.clients) : nothing}
+    ${node.clients ? connections(node) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;
 }
 

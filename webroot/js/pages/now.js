@@ -45,6 +45,8 @@ export function open(main, { query }) {
 
   const anyTopic = () => Object.values(view.brokers).flatMap(broker => Object.keys(broker.topics)).find(name => name !== '_schemas');
 
+  const awaitsReports = () => !gap('internals') && Object.values(view.brokers).every(broker => broker.in === undefined);
+
   function draw() {
     if (!view) return;
     const { level, said, rest, group, topic } = view.health;
@@ -67,7 +69,8 @@ export function open(main, { query }) {
         <div class="stack fit">
           <section class="panel"><header><h2>Furthest behind</h2><a class="push small quiet" href="/groups">All groups</a></header>
             ${groups.length ? html`<ul class="rows" id="behind" ${css({ '--n': groups.length })}>${groups.map(laggard)}</ul>`
-              : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', shellCommand`kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
+              : gap('groups') ? html`<p class="pad quiet">Not known.</p>` : view.allGroups ? html`<p class="pad quiet">No group has members at the moment.</p>`
+              : awaitsReports() ? html`<p class="pad quiet">No broker has reported its groups yet.</p>` : empty('No group reads yet.', 'Start a consumer with this address:', shellCommand`kcat -b ${bootstrap()} -G first-group ${anyTopic() ?? 'first'}`, manual('getting-started#continue-as-a-consumer-group'))}</section>
           <section class="panel"><header><h2>What changed</h2>${newRows(steadyEvents, draw)}<a class="push small quiet" href="/events">All events</a></header>
             ${events.length ? html`<ul class="rows" id="events">${events.map(happened)}</ul>` : html`<p class="pad quiet">No event so far.</p>`}</section>
         </div>

@@ -48,8 +48,8 @@ export function open(main, place) {
       ${gapNotes('transactions')}
       ${view.silent.length && !gap('transactions') ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
       <section class="panel window open" role="region" tabindex="0" aria-label="Open transactions">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', shellCommand`kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
-      <div class="cols"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
-        <div class="stack">${one ? endIt(one, key) : nothing}</div></div>`;
+      <div class="cols ${one ? '' : 'single'}"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
+        ${one ? html`<div class="stack">${endIt(one, key)}</div>` : nothing}</div>`;
   }
 
   const table = key => html`<div class="scroll"><table class="glist steady" id="open"><thead><tr><th>Transaction</th><th>State</th><th class="num">Open for</th><th class="ax wide">${axis(HOUR, AGES)}</th><th class="num wider">Partitions</th><th class="num wider">Holds back</th></tr></thead>

@@ -7,7 +7,7 @@ package io.gofka.common;
 public enum DiskHealth {
   /** Nothing probes the disk, as during a start or in an earlier release. */
   UNKNOWN(0, "isn't probed"),
-  QUICK(1, "is quick again"),
+  QUICK(1, "is fast again"),
   /** A recent probe was late, which is usual under load. */
   SLOW(2, "is no longer stalled"),
   RECOVERING(3, "answers again, but was stalled within the last minute"),

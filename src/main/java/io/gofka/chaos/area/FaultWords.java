@@ -24,14 +24,13 @@ final class FaultWords {
       case KILL, PAUSE, ELECTION -> first + " was " + fault.kind().done();
       // The controller fences a broker only later, which is an event of its own.
       case FENCE ->
-          first
-              + (fault.role().equals("controller")
-                  ? " was fenced"
-                  : " was made to stop sending heartbeats");
+          fault.role().equals("controller")
+              ? first + " was fenced"
+              : "The heartbeats of " + NodeNames.of(nodes, fault.node()) + " were stopped";
       case CUT_LINK, SLOW_LINK -> link(fault, nodes, "was");
       case SLOW_DISK -> disk + " was slowed down";
       case FULL_DISK -> disk + " was filled";
-      case HANG_DISK -> disk + " was made to hang";
+      case HANG_DISK -> disk + " was stalled";
       case LOSE_DISK -> first + " lost all its files and was killed";
       case DAMAGE_RECORD -> disk + " was damaged";
     };

@@ -75,7 +75,7 @@ class ChaosReportsTest {
             OptionalLong.empty(),
             "Ann");
     assertEquals(
-        "Broker 2 was made to stop sending heartbeats",
+        "The heartbeats of broker 2 were stopped",
         FaultWords.begun(SeenFault.of(order, 0), cluster.nodes()));
   }
 

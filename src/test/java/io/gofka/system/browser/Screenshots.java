@@ -82,11 +82,15 @@ class Screenshots {
     }
   }
 
-  /** Saves the page when it shows this text, and has had time for its figures and animations. */
+  /**
+   * Saves the page when it shows this text, and has had time for its figures and animations. The
+   * notices that float above the page are left out.
+   */
   private static void save(String name, String text) throws IOException {
     BROWSER.see(text);
     BROWSER.run("document.documentElement.style.scrollbarWidth = 'none'; scrollTo(0, 0)");
     BROWSER.run("return new Promise(resolve => setTimeout(resolve, 3000))");
+    BROWSER.run("document.querySelectorAll('.dock, .toast').forEach(it => it.style.opacity = 0)");
     Files.write(Path.of("docs/images", name + ".png"), BROWSER.picture());
   }
 }

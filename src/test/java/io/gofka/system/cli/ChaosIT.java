@@ -169,7 +169,7 @@ class ChaosIT {
   @InLongRuns
   @Test
   void brokerWithAHungDiskHandsOverAndReturns() {
-    assertStory("disk-hung", "made to hang", "was fenced", "is back", "all its replicas in sync");
+    assertStory("disk-hung", "was stalled", "was fenced", "is back", "all its replicas in sync");
   }
 
   @InLongRuns

@@ -46,8 +46,8 @@ function requests(apis) {
   const first = name => ['Produce', 'Fetch'].indexOf(name) + 1 || 3;
   const all = Object.entries(apis).sort(([a], [b]) => first(a) - first(b) || (a < b ? -1 : 1));
   if (!all.length) return html`<p class="pad quiet">There was no request in the last seconds.</p>`;
-  return html`<div class="plags reqs"><div class="axis">${[[0, '0'], [1, '1 ms'], [10, '10 ms'], [100, '100 ms'], [1000, '1 s']].map(([ms, text]) => html`<span ${css({ '--x': along(ms) })}>${text}</span>`)}</div>
-    <div class="window" role="region" tabindex="0" aria-label="Requests by API">${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors/s</span>` : senders[name] ?? 'all clients'}</span>
+  return html`<div class="plags reqs"><div class="window" role="region" tabindex="0" aria-label="Requests by API"><div class="axis">${[[0, '0'], [1, '1 ms'], [10, '10 ms'], [100, '100 ms'], [1000, '1 s']].map(([ms, text]) => html`<span ${css({ '--x': along(ms) })}>${text}</span>`)}</div>
+    ${all.map(([name, { rate, errors, p50, p99 }]) => html`<div class="plag"><b>${name}</b><span class="small">${errors ? html`<span class="state warn">${brief(errors)} errors/s</span>` : senders[name] ?? 'all clients'}</span>
       ${p99 === undefined ? html`<div class="range off"></div>` : html`<div class="range" ${css({ '--a': along(p50), '--b': along(p99) })} title="median ${brief(p50)} ms, p99 ${brief(p99)} ms"><i></i><span class="sr">median ${brief(p50)} ms, p99 ${brief(p99)} ms</span></div>`}
       <span class="t">${brief(rate)}</span></div>`)}</div>
     <p class="small quiet hint">A bar shows the latency from the median to the 99th percentile, and the number is requests a second. The time of a fetch includes its wait for new records.</p></div>`;

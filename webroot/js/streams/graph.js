@@ -24,7 +24,7 @@ function operator(place) {
   const store = one.changelog ?? one.stores?.join(', ');
   const about = [one.name ?? one.label, one.reads && `reads ${one.reads}, ${plural(one.partitions, 'partition')}`, one.writes && `writes ${one.writes}`,
     one.dynamicSink && 'writes each record to the topic that its TopicNameExtractor chooses',
-    store && `keeps its state in ${store}`, one.records !== undefined && `has got ${plural(one.records, 'record')}`];
+    store && `keeps its state in ${store}`, one.records !== undefined && `has received ${plural(one.records, 'record')}`];
   return html`<li class=${topic ? 'topic' : store ? 'stores' : ''} title=${about.filter(Boolean).join('\n')} ${px({ x: place.x, y: place.y, ow: place.width })}>
     ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${what}</b>${rest ? html`<span>${rest}</span>` : nothing}${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.totalLate)}
     ${place.out ? html`<span class="no out">${place.out}</span>` : nothing}</li>`;
@@ -45,6 +45,6 @@ export function graph(app, holding, room) {
   const rows = shelves(app.subtopologies, room);
   const numbered = rows.flat().some(one => one.places.some(place => place.in));
   return html`${rows.map(row => html`<div class="shelf">${row.map(one => box(one, holding))}</div>`)}
-    ${rows.length ? html`<p class="legend"><span><i></i>reads or writes a topic</span><span><i class="stores"></i>has state</span>${numbered ? html`<span>equal numbers: the same topic</span>` : nothing}
-      ${app.instances?.length ? html`<span>rates: the records that each gets</span>` : nothing}${app.globalTables.length ? html`<span>global tables: ${app.globalTables.join(', ')}</span>` : nothing}</p>` : nothing}`;
+    ${rows.length ? html`<p class="legend"><span><i></i>reads or writes a topic</span><span><i class="stores"></i>has state</span>${numbered ? html`<span>Boxes with the same number are the same topic.</span>` : nothing}
+      ${app.instances?.length ? html`<span>A rate is a step’s input.</span>` : nothing}${app.globalTables.length ? html`<span>global tables: ${app.globalTables.join(', ')}</span>` : nothing}</p>` : nothing}`;
 }

@@ -130,7 +130,7 @@ export function open(main, place) {
   function actions() {
     const all = Object.values(found?.rows ?? {});
     if (!all.length) return nothing;
-    return html`${all.some(one => one.origin) && query.isolation !== 'read_uncommitted' ? html`<a class="btn tiny" href=${formAt('letters', name, query)}>Send dead letters back</a>` : nothing}<a class="btn tiny" href=${formAt('export', name, query)}>Export</a>`;
+    return html`${all.some(one => one.origin) && query.isolation !== 'read_uncommitted' ? html`<a class="btn tiny" href=${formAt('letters', name, query)}>Send dead letters back</a>` : nothing}<a class="btn tiny" href=${formAt('count', name, query)}>Count</a><a class="btn tiny" href=${formAt('export', name, query)}>Export</a>`;
   }
 
   function results() {

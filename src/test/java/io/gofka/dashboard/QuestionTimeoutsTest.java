@@ -39,6 +39,7 @@ class QuestionTimeoutsTest {
           "to", "start",
           "broker", "all",
           "format", "csv",
+          "by", "key",
           "operation", "read",
           "kind", "topic",
           "name", "new");

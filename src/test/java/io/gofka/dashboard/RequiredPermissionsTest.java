@@ -117,6 +117,7 @@ class RequiredPermissionsTest {
         record.bytes RECORDS: READ TOPIC t
         record.markers RECORDS: READ TOPIC t
         record.send COMMAND: WRITE TOPIC t
+        records.count RECORDS: READ TOPIC t
         records.export RECORDS: READ TOPIC t
         records.schema RECORDS: READ TOPIC t
         scenarios.list FIGURES: nothing

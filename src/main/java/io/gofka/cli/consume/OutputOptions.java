@@ -78,9 +78,6 @@ public final class OutputOptions {
   CountPrinter counter(
       ClientConnection connection, FormatOptions formats, RecordDecoder decoder, String fields) {
     checkCombinations(connection.json(), formats);
-    if (fields.isBlank()) {
-      throw new IllegalArgumentException("--count-by takes a field such as value.country");
-    }
     List<String> others = new ArrayList<>();
     add(others, columns != null, "--columns");
     add(others, format != null, "--format");
@@ -93,7 +90,7 @@ public final class OutputOptions {
     }
     return new CountPrinter(
         decoder,
-        new FieldCounts(Field.list(fields), MAX_COUNT_BYTES),
+        FieldCounts.by(fields, MAX_COUNT_BYTES),
         rowFormat(connection, formats.nullText().orElse("(none)")),
         StandardStreams.isShown());
   }

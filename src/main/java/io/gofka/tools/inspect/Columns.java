@@ -38,6 +38,7 @@ public final class Columns {
   public static Columns of(String text) {
     return new Columns(
         Field.list(
+            "columns",
             text,
             input -> {
               Field field = input.fieldBeforeWildcard();

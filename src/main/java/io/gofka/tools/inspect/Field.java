@@ -46,18 +46,21 @@ public final class Field {
    * @throws IllegalArgumentException with the place of the mistake and its remedy
    */
   public static List<Field> list(String text) {
-    return list(text, FilterInput::field);
+    return list("columns", text, FilterInput::field);
   }
 
-  static <T> List<T> list(String text, Function<FilterInput, T> column) {
-    var input = new FilterInput("columns", text);
+  /**
+   * @param what the word for the fields in a refusal
+   */
+  static <T> List<T> list(String what, String text, Function<FilterInput, T> column) {
+    var input = new FilterInput(what, text);
     List<T> fields = new ArrayList<>();
     while (!input.isAtEnd()) {
       if (fields.size() == MAX_COLUMNS) {
-        throw input.mistake("Choose at most " + MAX_COLUMNS + " columns.");
+        throw input.mistake("Choose at most " + MAX_COLUMNS + " " + what + ".");
       }
       if (!fields.isEmpty() && !input.take(",")) {
-        throw input.mistake("Put a comma between two columns.");
+        throw input.mistake("Put a comma between two " + what + ".");
       }
       fields.add(column.apply(input));
     }

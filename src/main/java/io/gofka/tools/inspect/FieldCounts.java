@@ -16,20 +16,28 @@ public final class FieldCounts {
   /**
    * @param values a value for each field; {@link FieldValue#NULL} where a record lacks the field
    */
-  public record Row(List<FieldValue> values, long count) {
-    private String text() {
-      return values.stream().map(FieldValue::text).toList().toString();
-    }
-  }
+  public record Row(List<FieldValue> values, long count) {}
 
   private final List<Field> fields;
   private final Map<List<FieldValue>, Long> counts = new HashMap<>();
-  private long freeBytes;
+  private final long maxBytes;
+  private long usedBytes;
   private long uncounted;
 
-  public FieldCounts(List<Field> fields, long maxBytes) {
-    this.fields = List.copyOf(fields);
-    this.freeBytes = maxBytes;
+  private FieldCounts(List<Field> fields, long maxBytes) {
+    this.fields = fields;
+    this.maxBytes = maxBytes;
+  }
+
+  /**
+   * @param fields with commas between them
+   * @throws IllegalArgumentException with the place of the mistake and its remedy
+   */
+  public static FieldCounts by(String fields, long maxBytes) {
+    if (fields.isBlank()) {
+      throw new IllegalArgumentException("Name a field to count by, such as value.country.");
+    }
+    return new FieldCounts(Field.list("fields", fields, FilterInput::field), maxBytes);
   }
 
   public List<Field> fields() {
@@ -45,20 +53,30 @@ public final class FieldCounts {
     long bytes =
         BYTES_OF_ROW
             + values.stream().mapToLong(value -> BYTES_OF_VALUE + 2L * value.text().length()).sum();
-    if (bytes > freeBytes) {
+    if (bytes > maxBytes - usedBytes) {
       uncounted++;
     } else {
-      freeBytes -= bytes;
+      usedBytes += bytes;
       counts.put(values, 1L);
     }
   }
 
   /** The most frequent values come first. */
   public List<Row> rows() {
+    Comparator<Row> order = Comparator.comparingLong(Row::count).reversed();
+    for (int i = 0; i < fields.size(); i++) {
+      int index = i;
+      order = order.thenComparing(row -> row.values.get(index).text());
+    }
     return counts.entrySet().stream()
         .map(entry -> new Row(entry.getKey(), entry.getValue()))
-        .sorted(Comparator.comparingLong(Row::count).reversed().thenComparing(Row::text))
+        .sorted(order)
         .toList();
+  }
+
+  /** An estimate of the heap that the counts take. */
+  public long usedBytes() {
+    return usedBytes;
   }
 
   /** The number of records whose values found no room. */

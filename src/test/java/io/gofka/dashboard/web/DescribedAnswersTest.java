@@ -41,6 +41,7 @@ class DescribedAnswersTest {
       GET /topics/{topic}/partitions/{partition}/markers ?offset=0
       GET /moves/plan ?kind=balance
       GET /topics/{topic}/older-records ?ms=1
+      GET /topics/{topic}/counts ?by=key
       GET /topics/{topic}/export ?format=csv
       GET /record-times ?records=unknown/0/0
       """;

@@ -92,6 +92,7 @@ class HiddenNamesTest {
               Map.entry("operation", List.of("read")),
               Map.entry("to", List.of("start")),
               Map.entry("format", List.of("jsonl")),
+              Map.entry("by", List.of("value")),
               Map.entry("type", List.of("csv")),
               Map.entry("text", List.of("a,b\n1,2")),
               Map.entry("records", List.of(TOPIC + "/0/0")),

@@ -407,6 +407,33 @@ class TopicPagesIT {
   }
 
   @Test
+  void resultIsCountedByAField() throws Exception {
+    gofka(0, "topics create visits --partitions 2 -b " + NODE.bootstrap());
+    // The long notes make the node count in two steps.
+    try (var producer = KafkaClients.producer(NODE.bootstrap(), Map.of())) {
+      for (int id = 0; id < 60; id++) {
+        String country = id % 2 == 0 ? "\"DE\"" : id % 3 == 0 ? "null" : "\"<b>PL</b>\"";
+        String value =
+            "{\"id\":%s,\"country\":%s,\"note\":\"%s\"}"
+                .formatted(id, country, "n".repeat(300_000));
+        producer.send(new ProducerRecord<>("visits", id % 2, null, value));
+      }
+    }
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/visits/messages?filter=value.id>0");
+    BROWSER.click(Kind.BUTTON, "Count");
+    BROWSER.type("By field", "country");
+    BROWSER.click(Kind.BUTTON, "Count the records");
+    BROWSER.see("Mistake in the fields");
+    BROWSER.type("By field", "value.country");
+    BROWSER.click(Kind.BUTTON, "Count the records");
+    BROWSER.see("59 records counted, with 3 different values.");
+    assertEquals(
+        List.of("DE", "29", "", "\"<b>PL</b>\"", "20", "", "none", "10", ""),
+        BROWSER.run("return [...document.querySelectorAll('.counts td')].map(td => td.innerText)"));
+    gofka(0, "topics delete visits --yes -b " + NODE.bootstrap());
+  }
+
+  @Test
   void recordsWithoutASchemaIdAreSearchedByFiles() throws Exception {
     gofka(0, "topics create notes -b " + NODE.bootstrap());
     try (var producer =

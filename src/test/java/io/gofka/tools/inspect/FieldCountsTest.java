@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FieldCountsTest {
   @Test
   void countsStayExactWhenTheMemoryIsUsedUp() {
-    var counts = new FieldCounts(Field.list("key"), 10_000);
+    var counts = FieldCounts.by("key", 10_000);
     for (int id = 0; id < 1_000; id++) {
       counts.add(Samples.decoded("often", ""));
       counts.add(Samples.decoded("id-" + id, ""));

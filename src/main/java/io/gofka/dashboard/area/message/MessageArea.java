@@ -117,7 +117,7 @@ public final class MessageArea implements Area {
     ResultSteps steps = new ResultSteps(context, budget, schemas);
     return Stream.of(
             List.of(steer, batches, facts.markersCall(), ExportCall.of(steps), schemas.call()),
-            List.of(schemas.choices().call()),
+            List.of(CountCall.of(steps), schemas.choices().call()),
             new FileCalls(context, checks, schemas).calls(),
             questions.calls(),
             new RecordCommands(checks, questions, schemas).calls(),

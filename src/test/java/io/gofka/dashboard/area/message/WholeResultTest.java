@@ -1,13 +1,18 @@
 package io.gofka.dashboard.area.message;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.InCi;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,6 +104,37 @@ class WholeResultTest {
   void sendingAgainNeedsReadOnTheSource() {
     String request = "{'source':'salaries','sourcePartition':0,'sourceOffset':0,'keep':['value']}";
     assertEquals(403, node.as("ann", "POST", "/topics/orders/records", request).statusCode());
+  }
+
+  @Test
+  void stepsCountEachRecordOnceInBoundedAnswers() {
+    node.done("admin", "POST", "/topics", "{'name':'ids','partitions':2}");
+    node.done(
+        "admin",
+        "POST",
+        "/topics/ids/records",
+        "{'key':'{n}','value':'" + "v".repeat(2_000) + "','times':1000}");
+    String path = "/topics/ids/counts?by=key,value&query=filter%3Dkey%3E100";
+
+    Map<String, Long> counts = new HashMap<>();
+    for (String ranges = ""; !ranges.equals("&ranges="); ) {
+      JsonObject step = node.done("admin", "GET", path + ranges, "");
+      JsonArray rows = step.getJsonArray("counts");
+      assertTrue(rows.size() < 300, rows.size() + " rows");
+      for (int i = 0; i < rows.size(); i++) {
+        JsonObject row = rows.getJsonObject(i);
+        counts.merge(row.getJsonArray("values").getString(0), row.getLong("count"), Long::sum);
+      }
+      ranges = "&ranges=" + step.getString("rest");
+    }
+
+    assertEquals(
+        IntStream.rangeClosed(101, 1_000).boxed().collect(toMap(n -> "\"" + n + "\"", n -> 1L)),
+        counts);
+    assertEquals(403, node.as("ann", "GET", path, "").statusCode());
+    var refusal = node.as("admin", "GET", "/topics/ids/counts?by=country", "");
+    assertEquals(400, refusal.statusCode());
+    assertTrue(refusal.body().contains("Mistake in the fields"), refusal.body());
   }
 
   @Test

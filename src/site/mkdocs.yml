@@ -47,7 +47,7 @@ nav:
   - Tutorials: [getting-started.md, learn-kafka.md, glossary.md]
   - Look into a cluster: [command-line.md, dashboard.md]
   - Write Java programs: [dependencies.md, client.md, streams.md, frameworks.md]
-  - Use any Kafka client: [test-clusters.md, groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md, iceberg.md]
+  - Use any Kafka client: [test-clusters.md, groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md, data-in-and-out.md]
   - Set a cluster up: [production.md, deploy.md, kubernetes.md, configuration.md, security.md, identity-providers.md, kerberos.md, topic-rules.md, cluster-file.md, tiered.md]
   - Operate it: [guarantees.md, cluster.md, monitoring.md, durability.md, troubleshooting.md, backup.md, cold-copy.md, disaster-recovery.md, upgrade.md]
   - Migrate: [coming-from-kafka.md, mirror.md]

@@ -117,8 +117,8 @@ public final class ConnectWorker {
     settings.put("plugin.path", plugins.toString());
     settings.put("plugin.discovery", "service_load"); // Otherwise it reads all classes of all jars.
     settings.put("scheduled.rebalance.max.delay.ms", "0");
-    settings.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
-    settings.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
+    settings.putIfAbsent("key.converter", "org.apache.kafka.connect.storage.StringConverter");
+    settings.putIfAbsent("value.converter", "org.apache.kafka.connect.storage.StringConverter");
     for (String store : List.of("config", "offset", "status")) {
       settings.put(store + ".storage.topic", "connect-" + store);
       settings.put(store + ".storage.replication.factor", "1");

@@ -15,6 +15,7 @@
  *       {@code BitRotIT}. With {@code -Dgofka.sim.minutes=450}, {@code BitRotIT} takes 20 minutes.
  *   <li>Kafka Streams, Kafka Connect and MirrorMaker 2: {@code KafkaStreamsIT}, {@code
  *       KafkaConnectIT}, {@code MirrorMakerIT}.
+ *   <li>PostgreSQL, Debezium, DuckDB and Iceberg: {@code DataGuideIT}, {@code IcebergIT}.
  *   <li>Amazon's library {@code aws-msk-iam-auth}, for the signature of a login at MSK: {@code
  *       MskLoginTest}, {@code SourceLoginIT}.
  *   <li>Several releases of Apache Kafka: {@code KafkaMatrixIT}, and as a mirror's source {@code

@@ -11,7 +11,6 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.FrameworkProcess;
 import io.gofka.system.process.Java;
-import io.gofka.system.process.MavenJars;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,10 +25,19 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-/** The recipe of docs/iceberg.md, with the artifacts and the connector's settings of that page. */
+/** Iceberg's sink, with the artifacts and the settings of docs/data-in-and-out.md. */
 @InLongRuns
 class IcebergIT {
-  private static final String TOPIC = "orders";
+  private static final String TOPIC = DataGuide.TOPIC;
+
+  /** The part of Debezium's record that the sink reads. */
+  private static final String CHANGE =
+      """
+      {"schema": {"type": "struct", "fields": [{"field": "after", "type": "struct", "fields": [
+        {"field": "id", "type": "int32"}, {"field": "article", "type": "string"}]}]},
+       "payload": {"after": {"id": %s, "article": "%s"}}}
+      """;
+
   private static final int PARTITIONS = 3;
   private static final int ORDERS_PER_SEND = 300;
 
@@ -40,7 +48,7 @@ class IcebergIT {
 
   @Test
   void eachOrderIsOneRowThroughAKillOfTheBroker() throws Exception {
-    String jars = MavenJars.classPath(block("text").lines().toArray(String[]::new));
+    String jars = DataGuide.icebergJars();
     var settings =
         BrokerSettings.named("iceberg").with("transaction.state.log.num.partitions", "2");
     try (Broker broker = Broker.create(settings);
@@ -50,12 +58,10 @@ class IcebergIT {
         KafkaClients.createTopic(admin, TOPIC, PARTITIONS, Map.of());
         KafkaClients.createTopic(admin, "control-iceberg");
       }
-      connect
-          .withPlugin("iceberg", jars)
-          .launch(broker.bootstrap(), Map.of("offset.flush.interval.ms", "1000"));
+      connect.withPlugin("iceberg", jars).launch(broker.bootstrap(), DataGuide.WORKER);
       connect.createConnector(
-          "orders",
-          new JsonObject(block("json"))
+          "iceberg",
+          JsonObject.mapFrom(DataGuide.icebergSettings())
               .put("iceberg.catalog.warehouse", warehouse.toUri().toString())
               .put("iceberg.control.commit.interval-ms", "1000")
               .put("iceberg.control.commit.timeout-ms", "5000"));
@@ -104,8 +110,7 @@ class IcebergIT {
   }
 
   private static ProducerRecord<String, String> order(int id, String article) {
-    return new ProducerRecord<>(
-        TOPIC, id % PARTITIONS, null, JsonObject.of("id", id, "article", article).encode());
+    return new ProducerRecord<>(TOPIC, id % PARTITIONS, null, CHANGE.formatted(id, article));
   }
 
   /** By the table's metadata, which is cheaper to poll than Iceberg's reader. */
@@ -127,11 +132,5 @@ class IcebergIT {
     try (Stream<Path> files = Files.list(table.resolve("data"))) {
       return files.count();
     }
-  }
-
-  private static String block(String language) throws IOException {
-    String page = Files.readString(Path.of("docs/iceberg.md"));
-    int start = page.indexOf('\n', page.indexOf("```" + language)) + 1;
-    return page.substring(start, page.indexOf("```", start));
   }
 }

@@ -119,7 +119,7 @@ class ContainerFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {ONE, CLUSTER, TIERED})
+  @ValueSource(strings = {ONE, CLUSTER, TIERED, "compose.connect.yaml"})
   void nothingIsOpenToOtherMachines(String file) {
     for (Service service : ComposeFile.read(file).services().values()) {
       service

@@ -9,6 +9,7 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.ShareQueue;
 import io.gofka.system.SteadyInput;
+import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -26,14 +27,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /**
  * Eight of Kafka's share consumers work on one partition of three nodes, while jobs fail, and
- * leaders and a member are killed. With {@code -Dgofka.peer=kafka}, the group has no key order, and
- * the same check must find jobs out of order.
+ * leaders and a member are killed. Apache Kafka is the control: there, the same check must find
+ * jobs out of order.
  */
 class KeyOrderIT {
   private static final BrokerSettings NODE =
@@ -53,28 +53,27 @@ class KeyOrderIT {
   private static final int FAILING_EVERY = 7;
   private static final int FEW_COMMITS = 20;
 
-  private final Cluster cluster = Cluster.combined(NODES, NODE, Broker::create);
-  private final String bootstrap = cluster.bootstrap();
   private final List<ShareWorker> workers = new ArrayList<>();
+  private Cluster cluster;
+  private String bootstrap;
   private ShareQueue queue;
 
-  @BeforeEach
-  void start() throws Exception {
+  private void start(Cluster nodes) throws Exception {
+    cluster = nodes;
+    bootstrap = cluster.bootstrap();
     cluster.start();
     queue = new ShareQueue(bootstrap);
     queue
         .set("share.auto.offset.reset", "earliest")
         .set("share.record.lock.duration.ms", "15000")
         .set("share.delivery.count.limit", "25");
-    if (!Broker.testsApacheKafka()) {
-      queue.set("gofka.share.key.order", "true");
-    }
     get(queue.admin.createTopics(List.of(new NewTopic(queue.name, 1, (short) NODES))).all());
   }
 
   @AfterEach
+  @SuppressWarnings("try") // The cluster is only closed.
   void stop() {
-    try (cluster) {
+    try (Cluster unused = cluster) {
       workers.forEach(ShareWorker::close);
       if (queue != null) {
         queue.close();
@@ -84,34 +83,54 @@ class KeyOrderIT {
 
   @Test
   void eachKeyStaysInOrderWhenAMemberAndTheLeaderAreKilled() throws Throwable {
-    assertOrderHolds(
-        () -> {
-          awaitInSync(queue.name);
-          cluster.node(partitionOf(queue.name).leader().id()).kill();
-          awaitCommits();
-        });
+    assertOrderHolds(this::killLeader);
+  }
+
+  @Test
+  @InLongRuns
+  void apacheKafkaReordersTheSameJobs() throws Throwable {
+    start(Cluster.combined(NODES, NODE, ApacheKafkaProcess::new));
+    int jobs = doAllJobs(this::killLeader);
+    assertNotEquals(List.of(), outOfOrder(jobs));
   }
 
   @Test
   @InLongRuns
   void eachKeyStaysInOrderWhenMembersLeadersAndAllNodesAreKilled() throws Throwable {
-    assertOrderHolds(
-        () -> {
-          for (String topic : List.of(queue.name, STATE_TOPIC, queue.name)) {
-            List.of(queue.name, STATE_TOPIC, "__consumer_offsets").forEach(this::awaitInSync);
-            Broker leader = cluster.node(partitionOf(topic).leader().id());
-            leader.kill();
-            awaitCommits();
-            leader.start();
-            HoldingMember.takeAndDie(bootstrap, queue.name);
-          }
-          cluster.nodes().forEach(Broker::kill);
-          cluster.start();
-          awaitCommits();
-        });
+    assertOrderHolds(this::killLeadersMembersAndAllNodes);
+  }
+
+  private void killLeader() throws Exception {
+    awaitInSync(queue.name);
+    cluster.node(partitionOf(queue.name).leader().id()).kill();
+    awaitCommits();
+  }
+
+  private void killLeadersMembersAndAllNodes() throws Exception {
+    for (String topic : List.of(queue.name, STATE_TOPIC, queue.name)) {
+      List.of(queue.name, STATE_TOPIC, "__consumer_offsets").forEach(this::awaitInSync);
+      Broker leader = cluster.node(partitionOf(topic).leader().id());
+      leader.kill();
+      awaitCommits();
+      leader.start();
+      HoldingMember.takeAndDie(bootstrap, queue.name);
+    }
+    cluster.nodes().forEach(Broker::kill);
+    cluster.start();
+    awaitCommits();
   }
 
   private void assertOrderHolds(Executable faults) throws Throwable {
+    start(Cluster.combined(NODES, NODE));
+    queue.set("gofka.share.key.order", "true");
+    int jobs = doAllJobs(faults);
+    queue.awaitStartOffset(jobs);
+    assertEquals(List.of(), outOfOrder(jobs));
+    workers.forEach(worker -> assertEquals(List.of(), List.copyOf(worker.failures)));
+  }
+
+  /** Returns the number of jobs. */
+  private int doAllJobs(Executable faults) throws Throwable {
     var oneBatch = Map.of("compression.type", "lz4", "linger.ms", "10000", "batch.size", "500000");
     try (var producer = KafkaClients.producer(bootstrap, oneBatch)) {
       var sent = jobs(0, FIRST_JOBS).stream().map(producer::send).toList();
@@ -137,15 +156,14 @@ class KeyOrderIT {
     Await.until(
         () -> doneJobs().size() + " of " + jobs + " jobs are done",
         () -> doneJobs().size() == jobs);
-    queue.awaitStartOffset(jobs);
-    for (ShareWorker worker : workers) {
-      worker.finish();
-      assertEquals(List.of(), List.copyOf(worker.failures));
-    }
-    assertOrder(jobs);
+    return jobs;
   }
 
-  private void assertOrder(int jobs) {
+  /** Stops the workers, and returns the jobs that were accepted after a later job of their key. */
+  private List<String> outOfOrder(int jobs) throws InterruptedException {
+    for (ShareWorker worker : workers) {
+      worker.finish();
+    }
     List<Delivery> accepts =
         workers.stream()
             .flatMap(worker -> worker.confirmed.stream())
@@ -162,11 +180,7 @@ class KeyOrderIT {
       }
     }
     System.out.println(late.size() + " of " + accepts.size() + " accepts are out of order");
-    if (Broker.testsApacheKafka()) {
-      assertNotEquals(List.of(), late);
-    } else {
-      assertEquals(List.of(), late);
-    }
+    return late;
   }
 
   private List<ProducerRecord<String, String>> jobs(int first, int count) {

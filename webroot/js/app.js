@@ -24,6 +24,7 @@ const pages = [
   [/^\/groups$/, 'groups'],
   [/^\/groups\/(?<group>[^/]+)$/, 'groups'],
   [/^\/transactions$/, 'transactions'],
+  [/^\/connectors$/, 'connectors'],
   [/^\/nodes$/, 'nodes'],
   [/^\/nodes\/(?<node>[^/]+)$/, 'nodes'],
   [/^\/raft$/, 'raft'],
@@ -38,7 +39,7 @@ const pages = [
  * Forms open on any page by the end of the address, such as `#send?topic=orders`. Each is a module in
  * forms/ with `open(query)`; see form.js.
  */
-const forms = ['create', 'send', 'file', 'resend', 'letters', 'export', 'count', 'decode', 'delete', 'reset', 'skip', 'producer', 'group', 'move', 'remove', 'user', 'revoke', 'member', 'register', 'registry', 'unregister'];
+const forms = ['create', 'send', 'file', 'resend', 'letters', 'export', 'count', 'decode', 'delete', 'reset', 'skip', 'producer', 'group', 'move', 'remove', 'user', 'revoke', 'member', 'register', 'registry', 'unregister', 'connector', 'connector-removal'];
 
 /** Pages that a dashboard may lack; each has the name of its feature. */
 const optional = ['flow', 'raft', 'chaos', 'schemas'];

@@ -4,7 +4,7 @@ import { call } from './feed.js';
 import { gap, gapOfForm } from './gaps.js';
 
 const pages = [
-  ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Schemas', '/schemas'], ['Groups', '/groups'],
+  ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Schemas', '/schemas'], ['Groups', '/groups'], ['Connectors', '/connectors'],
   ['Transactions', '/transactions'], ['Nodes', '/nodes'], ['Raft', '/raft'], ['Security', '/security'], ['Doctor', '/doctor'], ['Chaos', '/chaos'], ['Manual', '/manual'],
 ].map(([name, path]) => ({ name, kind: 'page', path }));
 

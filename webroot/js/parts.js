@@ -14,6 +14,7 @@ const icons = {
   schemas: svg`<path d="M5.8 2.2c-3.2 0-.4 5.8-3.8 5.8 3.4 0 .6 5.8 3.8 5.8M10.2 2.2c3.2 0 .4 5.8 3.8 5.8-3.4 0-.6 5.8-3.8 5.8"/>`,
   groups: svg`<path d="M2 3.5 7 8M2 12.5 7 8M2 8h5"/><circle cx="11" cy="8" r="3.2"/>`,
   transactions: svg`<path d="M2 5.5h11l-3-3M14 10.5H3l3 3"/>`,
+  connectors: svg`<path d="M5.8 1.8v3M10.2 1.8v3M3.5 4.8h9v2.4a4.5 4.5 0 0 1-9 0zM8 11.7v2.6"/>`,
   nodes: svg`<rect x="2" y="2.5" width="12" height="4.5" rx="1.2"/><rect x="2" y="9" width="12" height="4.5" rx="1.2"/><path d="M4.8 4.8h.01M4.8 11.3h.01"/>`,
   raft: svg`<circle cx="8" cy="3.5" r="1.8"/><circle cx="3.3" cy="12" r="1.8"/><circle cx="12.7" cy="12" r="1.8"/><path d="m7.1 5.2-3 5.1M8.9 5.2l3 5.1M5.2 12h5.6"/>`,
   security: svg`<rect x="3" y="7" width="10" height="7" rx="1.5"/><path d="M5.2 7V5a2.8 2.8 0 0 1 5.6 0v2"/>`,

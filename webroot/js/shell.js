@@ -13,7 +13,7 @@ const SPEAK_MS = 5_000;
 
 const links = [
   ['now', 'Now', '/'], ['flow', 'Flow', '/flow'], ['events', 'Events', '/events'],
-  ['topics', 'Topics', '/topics'], ['schemas', 'Schemas', '/schemas'], ['groups', 'Groups', '/groups'], ['transactions', 'Transactions', '/transactions'],
+  ['topics', 'Topics', '/topics'], ['schemas', 'Schemas', '/schemas'], ['groups', 'Groups', '/groups'], ['transactions', 'Transactions', '/transactions'], ['connectors', 'Connectors', '/connectors'],
   ['nodes', 'Nodes', '/nodes'], ['raft', 'Raft', '/raft'], ['security', 'Security', '/security'], ['doctor', 'Doctor', '/doctor'],
   ['chaos', 'Chaos', '/chaos'],
 ];

@@ -317,6 +317,30 @@ groups:
           summary: "Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source."
           description: "It is too slow, or paused. `gofka mirror MIRROR` shows the topics and the cause."
 
+  - name: gofka-connect
+    rules:
+      - alert: GofkaConnectorFailed
+        expr: max by (job, connector) (gofka_connect_failed_tasks) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Connector {{ $labels.connector }} has a failed task, which Connect doesn't restart."
+          description: "`gofka connectors describe CONNECTOR` shows the cause, and `gofka connectors restart CONNECTOR` restarts the task."
+      - alert: GofkaConnectWorkerDown
+        expr: max by (job, worker) (gofka_connect_worker_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The Connect worker at {{ $labels.worker }} isn't available."
+          description: "`gofka connectors` tells whether it is down, slow or rebalancing."
+      - alert: GofkaConnectorsUnknown
+        expr: max by (job) (gofka_connect_up) == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No Connect worker tells the states of the connectors."
+          description: "Data may not flow, and failed tasks raise no alert. `gofka connectors` tells why."
+
   - name: gofka-tiered-storage
     rules:
       # Records that wait for gofka.remote.upload.ms are not overdue, however long that is.

@@ -42,6 +42,7 @@ const remedies = {
   certificates: manual('security#tls'),
   transactions: manual('command-line#find-and-end-a-hanging-transaction'),
   versions: manual('upgrade'),
+  connect: manual('connect#states'),
   access: manual('security#secure-a-cluster'),
 };
 

@@ -1,5 +1,6 @@
 // One topic: its partitions, its configuration, and who uses it.
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
+import { TopicConnectors } from '../connectors.js';
 import { call, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
 import { gap } from '../gaps.js';
@@ -22,7 +23,7 @@ const byName = ([a], [b]) => a.localeCompare(b);
 
 export function open(main, place) {
   let name, query, state, settings, stop = () => {}, asking, failure = '', refused = '';
-  let reasons, stopReasons;
+  let reasons, stopReasons, connectors;
   const moves = new Moves(draw);
 
   function begin({ params, query: next }) {
@@ -30,6 +31,8 @@ export function open(main, place) {
     if (params.topic !== name) {
       settings?.close();
       name = params.topic;
+      connectors?.close();
+      connectors = new TopicConnectors(name, draw);
       settings = new Settings({ topic: name }, draw, () => ({ copies: state?.replicas ?? 1, tiered: Boolean(state?.tiered) }));
       document.title = `${name} · Gofka`;
     }
@@ -65,7 +68,7 @@ export function open(main, place) {
     ${state.tiered ? tiers(state.tiered) : nothing}
     ${isEmpty() && !state.internal && !state.mirror && !state.validation ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', shellCommand`echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>${gap('chaos') ? nothing : html`<a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`}${manual('dashboard#send-records')}`)}</section>` : nothing}
     ${partitions()}
-    <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
+    <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}${connectors.panel()}</div></div>`;
 
   function sentence() {
     const wrong = trouble(name, state);
@@ -152,5 +155,5 @@ export function open(main, place) {
     ${refused ? note('bad', ...sentences(refused)) : nothing}<div class="bar"><button class="btn tiny" type="button" @click=${() => command('topic.empty', { topic: name }, `${name} is empty.`)}>Delete all records</button><button class="btn bare tiny" type="button" @click=${() => ask()}>Keep them</button></div></div>`;
 
   begin(place);
-  return { change: begin, close() { stop(); settings.close(); moves.close(); } };
+  return { change: begin, close() { stop(); settings.close(); moves.close(); connectors.close(); } };
 }

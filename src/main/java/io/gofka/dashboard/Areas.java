@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.area.connect.ConnectArea;
 import io.gofka.dashboard.area.doctor.DoctorArea;
 import io.gofka.dashboard.area.event.EventArea;
 import io.gofka.dashboard.area.figures.FiguresArea;
@@ -30,7 +31,7 @@ public final class Areas {
         new MessageArea(context),
         new SchemaArea(context),
         new GroupArea(context),
-        new TransactionArea(context),
+        new TransactionArea(context), new ConnectArea(context),
         new SecurityArea(context),
         new DoctorArea(context));
   }
@@ -47,7 +48,7 @@ public final class Areas {
             new MessageArea(context),
             new SchemaArea(context),
             new GroupArea(context),
-            new TransactionArea(context),
+            new TransactionArea(context), new ConnectArea(context),
             new FlowArea(context),
             new SecurityArea(context),
             new DoctorArea(context));

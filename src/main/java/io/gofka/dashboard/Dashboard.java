@@ -1,5 +1,7 @@
 package io.gofka.dashboard;
 
+import io.gofka.tools.connect.Overview;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
@@ -53,6 +55,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private Optional<SingleSignOnShell> singleSignOn = Optional.empty();
   private LoginsShell logins;
   private Registries registries;
+private ConnectShell connect;
   private Future<DashboardShell> loaded;
   private Future<RegistryRoutes> registryRoutes;
   private Future<Handler<HttpServerRequest>> page;
@@ -183,7 +186,17 @@ public final class Dashboard implements Handler<HttpServerRequest> {
         : load().compose(shell -> shell.ownLags().measure(groups));
   }
 
-  /** Whether the HTTP server needs a login now. */
+  /** The connectors for the metrics, without loading the dashboard. Empty without workers. */
+public Future<Optional<Overview>> connectors() {
+return settings.connect().isEmpty() ? Future.succeededFuture(Optional.empty()) : connect().overviewForScrape();
+}
+
+private ConnectShell connect() {
+if (connect == null) { connect = new ConnectShell(vertx, settings.connect(), settings.commands()); }
+return connect;
+}
+
+/** Whether the HTTP server needs a login now. */
   public LoginRule loginRule() {
     return logins().rule();
   }
@@ -262,8 +275,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                               memory,
                               extension.get(),
                               logins(),
-                              registries())
-                          .start(traffic))
+                              registries(), connect()).start(traffic))
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
     return loaded;
@@ -278,7 +290,8 @@ public final class Dashboard implements Handler<HttpServerRequest> {
 
   /** Releases everything; the node stops. */
   Future<Void> close() {
-    if (registries != null) {
+    if (connect != null) { connect.close(); }
+if (registries != null) {
       registries.close();
     }
     Future<Void> closed =

@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.area.group.GroupLags;
@@ -30,6 +31,7 @@ import java.util.function.Function;
  *     Caller#ANYBODY}, it reads everything
  * @param logins whether a login is needed, and what users may do
  * @param onPurpose what is being done to the nodes of a cluster on purpose
+ * @param connect the workers of Kafka Connect
  */
 public record DashboardContext(
     Vertx vertx,
@@ -41,4 +43,4 @@ public record DashboardContext(
     Function<Caller, Optional<Relay>> relay,
     Function<Caller, Registry> registry,
     LoginsShell logins,
-    Function<Cluster, OnPurpose> onPurpose) {}
+    Function<Cluster, OnPurpose> onPurpose, ConnectShell connect) {}

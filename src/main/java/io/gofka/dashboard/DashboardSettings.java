@@ -1,5 +1,7 @@
 package io.gofka.dashboard;
 
+import java.util.Optional;
+import io.gofka.tools.connect.ConnectAddress;
 import io.gofka.dashboard.proxy.ProxySettings;
 import java.util.Set;
 
@@ -11,6 +13,7 @@ import java.util.Set;
  * @param chaos whether they may cause faults on purpose
  * @param hosts names by which browsers may open the page, beside localhost and addresses in numbers
  * @param path below which the page is served too, such as {@code /kafka}; empty for none
+ * @param connect the workers of Kafka Connect
  */
 public record DashboardSettings(
     String selfNodeId,
@@ -18,7 +21,7 @@ public record DashboardSettings(
     boolean chaos,
     Set<String> hosts,
     String path,
-    ProxySettings restProxy) {
+    ProxySettings restProxy, Optional<ConnectAddress> connect) {
   /**
    * Size of a command, over the socket or the HTTP API: a record of the usual largest size fits in.
    */

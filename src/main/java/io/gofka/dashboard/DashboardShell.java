@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.admission.Admission;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.OwnLagsShell;
@@ -47,7 +48,7 @@ final class DashboardShell {
       ClusterMemory memory,
       Extension extension,
       LoginsShell logins,
-      Registries registries) {
+      Registries registries, ConnectShell connect) {
     this.vertx = vertx;
     this.settings = settings;
     this.cluster = new ClusterShell(vertx, bus, settings.selfNodeId(), links, memory);
@@ -67,7 +68,7 @@ final class DashboardShell {
             clients::relay,
             registries::forPage,
             logins,
-            extension::onPurpose);
+            extension::onPurpose, connect);
     this.areas = Areas.create(context, extension);
   }
 

@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
+import io.gofka.node.config.ConnectKeys;
 import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
@@ -259,7 +260,7 @@ final class NodeHttp {
         sync,
         dashboard::handleIfForRegistry,
         config.get(NodeKeys.VISUALIZER_ENABLED) ? Optional.of(dashboard) : Optional.empty(),
-        dashboard::lags,
+        dashboard::lags, dashboard::connectors,
         this::brokerSettings);
   }
 
@@ -357,7 +358,7 @@ final class NodeHttp {
         config.get(NodeKeys.CHAOS_ENABLED),
         hosts,
         config.find(NodeKeys.HTTP_PATH).orElse(""),
-        RestProxyKeys.read(config));
+        RestProxyKeys.read(config), ConnectKeys.workers(config));
   }
 
   /** As people on this machine can open it. */

@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
@@ -21,7 +22,7 @@ public final class AllAreas {
 
   public static List<Call> calls(List<Area> areas) {
     Call me =
-        Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT));
+        Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT, Optional.empty()));
     return Stream.concat(Stream.of(me), areas.stream().flatMap(area -> area.calls().stream()))
         .toList();
   }
@@ -45,6 +46,6 @@ public final class AllAreas {
           throw new IllegalStateException("no registry");
         },
         LoginsShell.none(),
-        extension::onPurpose);
+        extension::onPurpose, new ConnectShell(vertx, Optional.empty(), true));
   }
 }

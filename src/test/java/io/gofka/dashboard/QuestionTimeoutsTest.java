@@ -3,6 +3,7 @@ package io.gofka.dashboard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.client.GofkaException;
 import io.gofka.dashboard.area.group.GroupLags;
@@ -101,7 +102,7 @@ class QuestionTimeoutsTest {
               throw new IllegalStateException("no registry");
             },
             LoginsShell.none(),
-            chaos::onPurpose),
+            chaos::onPurpose, new ConnectShell(vertx, Optional.empty(), true)),
         chaos);
   }
 

@@ -81,6 +81,19 @@ class RequiredPermissionsTest {
         broker.losses FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         broker.settings FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         clock FIGURES: nothing
+        connector FIGURES: DESCRIBE all, DESCRIBE_CONFIGS CLUSTER kafka-cluster
+        connector.change COMMAND: ALTER CLUSTER kafka-cluster
+        connector.check COMMAND: ALTER CLUSTER kafka-cluster
+        connector.create COMMAND: ALTER CLUSTER kafka-cluster
+        connector.delete COMMAND: ALTER CLUSTER kafka-cluster
+        connector.offsets FIGURES: DESCRIBE all, DESCRIBE_CONFIGS CLUSTER kafka-cluster
+        connector.pause COMMAND: ALTER CLUSTER kafka-cluster
+        connector.plugins FIGURES: DESCRIBE CLUSTER kafka-cluster
+        connector.reset COMMAND: ALTER CLUSTER kafka-cluster
+        connector.restart COMMAND: ALTER CLUSTER kafka-cluster
+        connector.resume COMMAND: ALTER CLUSTER kafka-cluster
+        connector.stop COMMAND: ALTER CLUSTER kafka-cluster
+        connectors FIGURES: DESCRIBE all
         doctor FIGURES: DESCRIBE all
         events FIGURES: DESCRIBE all
         faults.begin COMMAND: chaos.users, DESCRIBE all
@@ -133,6 +146,7 @@ class RequiredPermissionsTest {
         topic FIGURES: DESCRIBE TOPIC t
         topic.brokers FIGURES: nothing
         topic.configure COMMAND: ALTER_CONFIGS TOPIC t
+        topic.connectors FIGURES: DESCRIBE TOPIC t
         topic.create COMMAND: CREATE TOPIC n
         topic.delete COMMAND: DELETE TOPIC t
         topic.empty COMMAND: DELETE TOPIC t

@@ -42,7 +42,7 @@ abstract class ConnectorSettings extends ConnectorAction {
         name,
         dryRun
             ? "The settings of connector '" + name + "' are valid. " + PlanOptions.UNCHANGED
-            : "Connector '" + name + "' is " + (change.isNew() ? "created." : "changed."));
+            : change.savedSentence());
   }
 
   static Map<String, String> read(Path file) {

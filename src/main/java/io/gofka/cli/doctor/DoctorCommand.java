@@ -1,5 +1,11 @@
 package io.gofka.cli.doctor;
 
+import io.gofka.tools.connect.ConnectCheck;
+import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.Overview;
+import io.gofka.tools.connect.ConnectAddress;
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.Version;
@@ -54,6 +60,7 @@ public final class DoctorCommand implements Callable<Integer> {
   private static final int UNSAFE = 3;
 
   @Mixin private ClientConnection connection;
+@Mixin private ConnectOptions connect;
 
   @Option(names = "--topic", paramLabel = "TOPIC", description = "Check the rights on this topic.")
   private String topic;
@@ -81,6 +88,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
+connect.find(connection);
     return connection.administer(this::examine);
   }
 
@@ -108,7 +116,8 @@ public final class DoctorCommand implements Callable<Integer> {
     } else {
       findings.addAll(ClusterChecks.skipped());
     }
-    Diagnosis diagnosis = new Diagnosis(findings);
+    connect.find(connection).ifPresent(workers -> findings.addAll(checkConnect(tools, workers)));
+Diagnosis diagnosis = new Diagnosis(findings);
     connection.print(DiagnosisText.of(diagnosis, connection::withClusterOptions), diagnosis.json());
     connection.out().flush();
     if (bundleFile == null) {
@@ -124,7 +133,13 @@ public final class DoctorCommand implements Callable<Integer> {
     return write(bundle, diagnosis);
   }
 
-  private ClusterFacts readFacts(Tools tools) {
+  /** A bundle has no records, which the message of a failed task can quote. */
+private List<Finding> checkConnect(Tools tools, ConnectAddress workers) {
+Overview overview = RegistryOptions.await(new Connectors(tools.vertx(), workers).overview());
+return ConnectCheck.of(bundleFile == null ? overview : overview.withoutMessages());
+}
+
+private ClusterFacts readFacts(Tools tools) {
     return new FactReader(tools, connection.timeout()).read().await().indefinitely();
   }
 

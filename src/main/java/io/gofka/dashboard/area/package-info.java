@@ -10,6 +10,7 @@
  *   <li>{@code schema}: subjects and their versions.
  *   <li>{@code group}: groups and their lag.
  *   <li>{@code transaction}: open transactions.
+ *   <li>{@code connect}: the connectors of Kafka Connect.
  *   <li>{@code flow}: who produces to and consumes from which topic.
  *   <li>{@code event}: what has happened in the cluster.
  *   <li>{@code figures}: what each node measures.

@@ -28,7 +28,7 @@ public final class CallsShell {
   private static final List<String> TARGETS =
       List.of(
           "topic",
-          "subject",
+          "subject", "connector",
           "source",
           "destinations",
           "group",

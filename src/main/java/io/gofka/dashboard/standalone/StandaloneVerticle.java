@@ -1,5 +1,7 @@
 package io.gofka.dashboard.standalone;
 
+import io.gofka.tools.connect.ConnectAddress;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Areas;
@@ -74,12 +76,13 @@ public final class StandaloneVerticle extends BusVerticle {
    * @param commands whether the page may change the cluster
    */
   public record Settings(
-      Gofka client, Gofka pollClient, Optional<Registry> registry, int port, boolean commands) {}
+      Gofka client, Gofka pollClient, Optional<Registry> registry, Optional<ConnectAddress> connect, int port, boolean commands) {}
 
   private final Settings settings;
   private final SecretPath secret = new SecretPath();
   private final Admission admission = new Admission();
   private PolledCluster cluster;
+private ConnectShell connect;
   private List<Area> areas = List.of();
   private HttpServer server;
 
@@ -92,6 +95,7 @@ public final class StandaloneVerticle extends BusVerticle {
   @Override
   public Future<?> start() {
     cluster = new PolledCluster(vertx, settings.pollClient());
+connect = new ConnectShell(vertx, settings.connect(), true);
 
     server = admission.guard(vertx.createHttpServer(serverOptions()), secret.guard(router()));
     return server.listen(settings.port(), HOST).compose(listening -> cluster.start());
@@ -105,7 +109,7 @@ public final class StandaloneVerticle extends BusVerticle {
   @Override
   public Future<?> stop() {
     return Future.join(areas.stream().map(Area::close).toList())
-        .eventually(cluster::close)
+        .eventually(connect::close).eventually(cluster::close)
         .eventually(super::stop);
   }
 
@@ -172,7 +176,7 @@ public final class StandaloneVerticle extends BusVerticle {
         caller -> Optional.empty(),
         caller -> registry,
         logins,
-        any -> OnPurpose.NOTHING);
+        any -> OnPurpose.NOTHING, connect);
   }
 
   private static Registry missingRegistry() {

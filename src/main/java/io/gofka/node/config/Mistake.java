@@ -24,7 +24,7 @@ public record Mistake(
   /** Also matches misspelt names, whose values are secrets all the same. */
   private static final Pattern SECRET =
       Pattern.compile(
-          "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|registry\\.(url|token)).*");
+          "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|(registry|connect)\\.(url|token)).*");
 
   public Mistake(Origin where, String key, String value, String problem) {
     this(where, key, value, problem, List.of());

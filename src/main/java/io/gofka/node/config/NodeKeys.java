@@ -339,7 +339,7 @@ public final class NodeKeys {
               PageClientKeys.KEYS,
               HTTP_KEYS,
               RestProxyKeys.KEYS,
-              RegistryKeys.KEYS)
+              RegistryKeys.KEYS, ConnectKeys.KEYS)
           .flatMap(section -> section.keys().stream())
           .toList();
 

@@ -92,7 +92,7 @@ public final class RegistryKeys {
         : lacking.flatMap(Optional::stream).toList();
   }
 
-  private static Optional<Mistake> needs(NodeValues values, ConfigKey<?> key, ConfigKey<?> other) {
+  static Optional<Mistake> needs(NodeValues values, ConfigKey<?> key, ConfigKey<?> other) {
     return values.isSet(key.name()) && !values.isSet(other.name())
         ? Optional.of(Mistake.needs(values.setting(key.name()), other))
         : Optional.empty();

@@ -1,5 +1,7 @@
 package io.gofka.node.metrics;
 
+import io.gofka.tools.connect.Overview;
+import java.util.function.Supplier;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
@@ -71,7 +73,7 @@ public final class MetricsVerticle extends BusVerticle {
       Optional<InitialSync> sync,
       Predicate<HttpServerRequest> registry,
       Optional<Handler<HttpServerRequest>> dashboard,
-      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags,
+      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags, Supplier<Future<Optional<Overview>>> connectors,
       Function<ClusterImage, Optional<BrokerConfig>> settings) {}
 
   private final Admission admission;

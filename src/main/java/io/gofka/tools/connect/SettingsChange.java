@@ -57,7 +57,10 @@ public record SettingsChange(
     return next.put(Connector.NAME, connector);
   }
 
-  private static ConnectException invalid(String message) {
+  /** What users are told once a worker has taken the change. */
+public String savedSentence() { return "Connector '" + connector + "' is " + (isNew ? "created." : "changed."); }
+
+private static ConnectException invalid(String message) {
     return new ConnectException(Kind.INVALID, message);
   }
 

@@ -23,7 +23,8 @@ public enum Check {
   TRANSACTIONS("Transactions"),
   VERSIONS("Versions"),
   ACCESS("Access"),
-  PROTECTION("Protection");
+  PROTECTION("Protection"),
+CONNECT("Kafka Connect");
 
   private final String title;
 
@@ -35,7 +36,10 @@ public enum Check {
     return title;
   }
 
-  public boolean isOfCluster() {
+  /** Whether each cluster gets this check. Kafka Connect is checked only if workers are named. */
+public boolean isOfEveryCluster() { return isOfCluster() && this != CONNECT; }
+
+public boolean isOfCluster() {
     return compareTo(NODES) >= 0;
   }
 }

@@ -330,7 +330,7 @@ public abstract class ConnectionScenario {
   @Test
   void nothingThatAUserMayNotSeeCountsAsFine() {
     Doctor doctor = asShop();
-    for (Check check : Stream.of(Check.values()).filter(Check::isOfCluster).toList()) {
+    for (Check check : Stream.of(Check.values()).filter(Check::isOfEveryCluster).toList()) {
       String line = check.name().toLowerCase(Locale.ROOT) + " not_checked";
       assertTrue(doctor.problems().contains(line), line + doctor.output());
     }

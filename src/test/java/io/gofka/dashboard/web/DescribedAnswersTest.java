@@ -2,6 +2,7 @@ package io.gofka.dashboard.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.tools.connect.MockWorker;
 import io.gofka.support.InCi;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,6 +33,8 @@ class DescribedAnswersTest {
       POST /schemas/{subject} {'schema':'{\\'type\\':\\'record\\',\\'name\\':\\'A\\',\\'fields\\':[]}'}
       POST /schemas/{subject}/check {'schema':'{\\'type\\':\\'record\\',\\'name\\':\\'B\\',\\'fields\\':[]}'}
       PUT /schemas {'compatibility':'FULL'}
+      POST /connectors {'connector':'shop','set':{'connector.class':'org.example.TableSink'}}
+      POST /connectors/{connector}/check {'set':{'tasks.max':'x'}}
       PUT /users/{user} {'password':'annann'}
       POST /acls ?user=ann&operation=read&kind=topic&name=orders
       POST /user-groups {'group':'team','user':'ann'}
@@ -76,14 +79,13 @@ class DescribedAnswersTest {
           "0",
           "offset",
           "0",
-          "at",
-          "0");
+          "at", "0", "connector", "shop");
 
   private final List<String> problems = new ArrayList<>();
 
   @Test
   void everyReadAndTheUsualCommandsAnswerAsDescribed(@TempDir Path folder) {
-    try (var node = new SecuredNode(folder, SecuredNode.LOCKED)) {
+    try (var worker = new MockWorker(); var node = new SecuredNode(folder, SecuredNode.LOCKED + "visualizer.connect.url: " + worker.url())) {
       JsonObject paths = node.done("admin", "GET", "/openapi.json", "").getJsonObject("paths");
       REQUESTS.lines().forEach(request -> check(node, paths, request));
       SecuredNode.eventually(

@@ -3,6 +3,7 @@ package io.gofka.dashboard.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.gofka.tools.connect.MockWorker;
 import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.vertx.core.json.JsonArray;
@@ -40,6 +41,7 @@ import org.apache.kafka.streams.kstream.Consumed;
  */
 final class PlantedNames implements AutoCloseable {
   static final String ADMIN = "admin";
+  static final String CONNECTOR = "import";
   static final String TOPIC = "orders_4711";
   static final String SECRET_TOPIC = "secret_topic_4711";
   static final String SUBJECT = TOPIC + "-value";
@@ -89,11 +91,13 @@ final class PlantedNames implements AutoCloseable {
   private final Deque<Runnable> closers = new ArrayDeque<>();
 
   PlantedNames(Path folder) {
+MockWorker worker = new MockWorker().with(CONNECTOR, MockWorker.SOURCE, "topic", SECRET_TOPIC)
+.with("copy-of-" + SECRET_TOPIC, MockWorker.SOURCE, "topic", TOPIC).fail(CONNECTOR, "a.Unreadable: " + String.join(" ", ALL));
+closers.push(worker::close);
     node =
         new SecuredNode(
             folder,
-            SecuredNode.LOCKED
-                + """
+            SecuredNode.LOCKED + "visualizer.connect.url: " + worker.url() + "\n" + """
                 kafka.offsets.topic.num.partitions: 1
                 kafka.transaction.state.log.num.partitions: 1
                 kafka.share.coordinator.state.topic.num.partitions: 1

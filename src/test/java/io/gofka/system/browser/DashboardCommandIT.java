@@ -83,7 +83,7 @@ class DashboardCommandIT {
     String page = open("admin", "--registry-login");
     BROWSER.see("All 2 partitions are healthy.");
     assertEquals(
-        "now events topics schemas groups transactions nodes security doctor",
+        "now events topics schemas groups transactions connectors nodes security doctor",
         BROWSER.run(
             "return [...document.querySelectorAll('.nav li')].map(li => li.dataset.nav).join(' ')"));
     follow("Events", "Changes between two polls");

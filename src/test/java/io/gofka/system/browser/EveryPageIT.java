@@ -2,6 +2,7 @@ package io.gofka.system.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.tools.connect.MockWorker;
 import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.Amount;
 import io.gofka.system.browser.Browser.Kind;
@@ -28,6 +29,7 @@ class EveryPageIT {
       """
       login.users: {admin: adminadmin, %1$s: secret-of-it}
       chaos.enabled: true
+      visualizer.connect.url: %3$s
       kafka.listeners: SASL_PLAINTEXT://%2$s
       kafka.authorizer.class.name: StandardAuthorizer
       kafka.super.users: User:admin;User:%1$s
@@ -40,11 +42,16 @@ class EveryPageIT {
 
   private static SecuredNode node;
   private static Crowd crowd;
+private static MockWorker worker;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     String address = "127.0.0.1:" + Ports.free();
-    node = new SecuredNode(folder, SETTINGS.formatted(Crowd.USER, address));
+    String connector = "connector".repeat(20);
+worker = new MockWorker().with("source", MockWorker.SOURCE, "topic", Crowd.LONGEST_TOPIC)
+.with(connector, MockWorker.SINK, "topics", Crowd.LONGEST_TOPIC, "pin", "4711", connector, connector)
+.fail(connector, "a.Refused: <b>" + "cause ".repeat(200) + "\n\tat " + connector);
+node = new SecuredNode(folder, SETTINGS.formatted(Crowd.USER, address, worker.url()));
     String login =
         "org.apache.kafka.common.security.plain.PlainLoginModule required"
             + " username=admin password=adminadmin;";
@@ -82,6 +89,7 @@ class EveryPageIT {
       crowd.close();
     }
     node.close();
+worker.close();
   }
 
   @Test

@@ -51,7 +51,7 @@ final class PageCrawl {
   /** Kinds that look the same in a cluster as on the single node of {@link EveryPageIT}. */
   private static final Pattern SAME_IN_A_CLUSTER =
       Pattern.compile(
-          "/manual.*|/schemas|a subject|\\.jump|\\[data-do=keys]"
+          "/manual.*|/schemas|/connectors|a subject|\\.jump|\\[data-do=keys]"
               + "|#(file|resend|letters|export|delete|user|revoke|member|register|registry|unregister)");
 
   private record Link(String from, String to) {}
@@ -187,7 +187,8 @@ final class PageCrawl {
     if (page.equals("/schemas") && address.contains("subject=")) {
       return address.contains("from=") ? "a difference" : "a subject";
     }
-    return address.contains("table=1") ? page + " as a table" : page;
+    if (page.equals("/connectors") && address.contains("connector=")) { return "a connector"; }
+return address.contains("table=1") ? page + " as a table" : page;
   }
 
   private static String withoutNumbers(String text) {

@@ -55,12 +55,15 @@ class PrometheusIT {
   /** This cluster has no bucket. TierMetricsTest checks these names. */
   private static final String OF_BUCKET = "gofka_remote_";
 
+  /** This cluster has no worker. ConnectRoutesTest checks these names. */
+  private static final String OF_CONNECT = "gofka_connect_";
+
   /** A command writes these metrics, and no node has them. The backup's tests check their names. */
   private static final String OF_BACKUP = "gofka_backup_";
 
   /** Metrics without series in this cluster. GrafanaDashboardTest checks their names. */
   private static final Pattern WITHOUT_SERIES =
-      Pattern.compile("gofka_(remote_|mirror_|certificate_|group_unowned_)");
+      Pattern.compile("gofka_(remote_|connect_|mirror_|certificate_|group_unowned_)");
 
   /** These alerts depend on the disk of the machine that runs the test. */
   private static final String OF_FREE_SPACE = "GofkaDisk(Filling|SpaceLow|AlmostFull)";
@@ -173,7 +176,7 @@ class PrometheusIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"outages.yaml", "resources.yaml"})
+  @ValueSource(strings = {"outages.yaml", "resources.yaml", "connect.yaml"})
   @Needs(Need.PROMETHEUS)
   void alertsFireAsTheirCasesSay(String name) {
     Path cases = Path.of("src/test/resources/prometheus", name);
@@ -286,7 +289,7 @@ class PrometheusIT {
     Pattern.compile("\\b((gofka|jvm|process)_\\w+?)(_bucket|_sum)?\\b")
         .matcher(Files.readString(RULES))
         .results()
-        .filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().startsWith(OF_BACKUP))
+        .filter(name -> !name.group().startsWith(OF_CONNECT)).filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().startsWith(OF_BACKUP))
         .forEach(name -> assertTrue(all.contains("# TYPE " + name.group(1) + " "), name.group()));
     assertEquals(List.of(0.0), scraped("gofka_partitions_offline"));
     assertEquals(List.of(1.0), scraped("gofka_group_members{group=\"billing\"}"));

@@ -1,5 +1,11 @@
 package io.gofka.dashboard.area.doctor;
 
+import java.util.stream.Stream;
+import io.vertx.core.Future;
+import io.gofka.dashboard.call.Caller;
+import io.gofka.tools.doctor.Finding;
+import io.gofka.tools.connect.ConnectCheck;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
@@ -22,9 +28,11 @@ public final class DoctorArea implements Area {
   private static final Duration QUESTION_LIMIT = Duration.ofSeconds(20);
 
   private final ClientAnswers answers;
+private final ConnectShell connect;
 
   public DoctorArea(DashboardContext context) {
     this.answers = new ClientAnswers(context.client());
+this.connect = context.connect();
   }
 
   @Override
@@ -39,12 +47,17 @@ public final class DoctorArea implements Area {
             "Checks whether the cluster is safe, as gofka doctor does. Changes nothing.",
             List.of(),
             request ->
-                answers.ask(request.caller(), "The cluster was not checked", DoctorArea::check)));
+                diagnose(request.caller())));
   }
 
-  private static Uni<JsonObject> check(Gofka client) {
-    return new FactReader(Tools.of(client), QUESTION_LIMIT)
-        .read()
-        .map(facts -> new Diagnosis(ClusterChecks.of(facts)).json());
-  }
+private Future<JsonObject> diagnose(Caller caller) {
+Future<List<Finding>> ofConnect = connect.isConfigured() ? connect.overviewFor(caller).map(ConnectCheck::of) : Future.succeededFuture(List.of());
+return answers.ask(caller, "The cluster was not checked", DoctorArea::check)
+.compose(own -> ofConnect.map(more -> Stream.concat(own.stream(), more.stream()).toList()))
+.map(findings -> new Diagnosis(findings).json());
+}
+
+private static Uni<List<Finding>> check(Gofka client) {
+return new FactReader(Tools.of(client), QUESTION_LIMIT).read().map(ClusterChecks::of);
+}
 }

@@ -36,7 +36,7 @@ public final class ClusterChecks {
 
   /** For a cluster that the client doesn't get into. */
   public static List<Finding> skipped() {
-    return Stream.of(Check.values()).filter(Check::isOfCluster).map(Finding::skipped).toList();
+    return Stream.of(Check.values()).filter(Check::isOfEveryCluster).map(Finding::skipped).toList();
   }
 
   private static List<Finding> transactions(ClusterFacts facts) {

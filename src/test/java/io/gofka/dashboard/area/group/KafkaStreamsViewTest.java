@@ -16,7 +16,7 @@ class KafkaStreamsViewTest {
     Promise<Gofka> client = Promise.promise();
     var context =
         new DashboardContext(
-            null, null, null, null, null, caller -> client.future(), null, null, null, null);
+            null, null, null, null, null, caller -> client.future(), null, null, null, null, null);
     var view = new KafkaStreamsView(context, "shop", Caller.ANYBODY);
 
     view.show();

@@ -123,7 +123,7 @@ class ClusterChecksTest {
   void safeClusterPassesEveryCheck() {
     assertProblems();
     assertEquals(
-        Stream.of(Check.values()).filter(Check::isOfCluster).toList(),
+        Stream.of(Check.values()).filter(Check::isOfEveryCluster).toList(),
         findings().stream().map(Finding::check).toList());
   }
 

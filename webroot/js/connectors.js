@@ -26,10 +26,20 @@ export class TopicConnectors {
   panel() {
     if (!this.#uses.length && !this.#failure) return nothing;
     const row = ({ name, use, connector }) =>
-      html`<li><a class="use" href=${addressOfConnector(name)}><span class="full-name"><b>${name}</b> ${use}</span><span class="num">${stateOf(connector)}</span></a></li>`;
+      html`<li>
+        <a class="use" href=${addressOfConnector(name)}
+          ><span class="full-name"><b>${name}</b> ${use}</span><span class="num">${stateOf(connector)}</span></a
+        >
+      </li>`;
     return html`<section class="panel">
       <header><h2>Connectors</h2></header>
-      ${this.#failure ? html`<p class="pad quiet">Its connectors are unknown. ${sentences(this.#failure)[0]}</p>` : html`<ul class="rows uses">${this.#uses.map(row)}</ul>`}
+      ${
+        this.#failure
+          ? html`<p class="pad quiet">Its connectors are unknown. ${sentences(this.#failure)[0]}</p>`
+          : html`<ul class="rows uses">
+              ${this.#uses.map(row)}
+            </ul>`
+      }
     </section>`;
   }
 

@@ -50,12 +50,18 @@ export function open({ connector }) {
   function request() {
     const changed = [...draft].filter(([name, value]) => name !== 'name' && value !== (before.get(name) ?? ''));
     const unset = changed.filter(([, value]) => value === '').map(([name]) => name);
-    return { connector: nameOf(), set: Object.fromEntries(changed.filter(([, value]) => value !== '')), ...(isNew ? {} : { unset }) };
+    return {
+      connector: nameOf(),
+      set: Object.fromEntries(changed.filter(([, value]) => value !== '')),
+      ...(isNew ? {} : { unset }),
+    };
   }
 
   function arrange(fields) {
     const known = new Set(fields.map(each => each.name));
-    const others = [...draft.keys()].filter(name => !known.has(name)).map(name => ({ name, errors: [], choices: [], documentation: '' }));
+    const others = [...draft.keys()]
+      .filter(name => !known.has(name))
+      .map(name => ({ name, errors: [], choices: [], documentation: '' }));
     const all = [...fields, ...others].filter(each => !isOwn(each.name));
     const isFirst = each => (isNew && each.isImportant) || each.errors.length || draft.get(each.name);
     first = all.filter(isFirst);
@@ -67,7 +73,9 @@ export function open({ connector }) {
     if (!draft.get(CLASS) || !rights.commands) return;
     isChecking = true;
     draw();
-    const answer = await call('connector.check', { ...request(), connector: nameOf() || 'new', new: isNew }).catch(refused => ({ refused }));
+    const answer = await call('connector.check', { ...request(), connector: nameOf() || 'new', new: isNew }).catch(
+      refused => ({ refused }),
+    );
     if (number !== checks) return;
     isChecking = false;
     failure = answer.refused?.message ?? '';
@@ -84,7 +92,9 @@ export function open({ connector }) {
   function takeText(box) {
     const settings = parsed(box.value);
     const isValid = settings?.every(([, value]) => typeof value !== 'object');
-    failure = isValid ? '' : 'The added settings can’t be read. Write lines such as tasks.max=2, or a JSON object of texts.';
+    failure = isValid
+      ? ''
+      : 'The added settings can’t be read. Write lines such as tasks.max=2, or a JSON object of texts.';
     if (!isValid) return false;
     settings.forEach(([name, value]) => draft.set(name, String(value)));
     box.value = '';
@@ -102,7 +112,13 @@ export function open({ connector }) {
     const isMissing = each.errors.length && !errors.length;
     const control =
       before.get(each.name)?.includes('\n') || value.includes('\n')
-        ? html`<textarea rows="3" spellcheck="false" aria-describedby=${id} .value=${value} @input=${edit(each.name)}></textarea>`
+        ? html`<textarea
+            rows="3"
+            spellcheck="false"
+            aria-describedby=${id}
+            .value=${value}
+            @input=${edit(each.name)}
+          ></textarea>`
         : html`<input
             type=${each.isSecret ? 'password' : 'text'}
             autocomplete=${each.isSecret ? 'new-password' : 'off'}
@@ -118,7 +134,9 @@ export function open({ connector }) {
     return html`<div class="setting">
       ${field(each.name, control, 'tall')}
       ${each.choices.length ? html`<datalist id=${`${id}-choices`}>${options(each.choices)}</datalist>` : nothing}
-      <p id=${id} class="small ${errors.length ? 'wrong' : 'quiet'}">${errors.length ? errors.join(' ') : each.documentation}</p>
+      <p id=${id} class="small ${errors.length ? 'wrong' : 'quiet'}">
+        ${errors.length ? errors.join(' ') : each.documentation}
+      </p>
     </div>`;
   }
 
@@ -131,7 +149,12 @@ export function open({ connector }) {
       check();
     };
     return html`${field('Name', html`<input autocomplete="off" spellcheck="false" .value=${draft.get('name') ?? ''} @input=${edit('name')} />`)}
-    ${field('Plugin', html`<select @change=${choose}>${classes.map(([name, text]) => html`<option value=${name} .selected=${name === chosen}>${text}</option>`)}</select>`)}`;
+    ${field(
+      'Plugin',
+      html`<select @change=${choose}>
+        ${classes.map(([name, text]) => html`<option value=${name} .selected=${name === chosen}>${text}</option>`)}
+      </select>`,
+    )}`;
   }
 
   const box = () => document.querySelector('dialog [name=added]');
@@ -145,22 +168,40 @@ export function open({ connector }) {
     title: isNew ? 'Create a connector' : `Change ${connector}`,
     fields: () =>
       html`${isNew ? identity() : nothing} ${first.map((each, i) => setting(each, `first-${i}`))}
-        ${more.length ? html`<details><summary>More settings</summary><div class="stack">${more.map((each, i) => setting(each, `more-${i}`))}</div></details>` : nothing}
+        ${
+          more.length
+            ? html`<details>
+                <summary>More settings</summary>
+                <div class="stack">${more.map((each, i) => setting(each, `more-${i}`))}</div>
+              </details>`
+            : nothing
+        }
         ${field('Add settings', html`<textarea name="added" rows="3" spellcheck="false" placeholder="name=value, or JSON" @input=${() => (failure = '')}></textarea>`, 'tall')}
         <div class="bar"><button class="btn" type="button" @click=${addAndCheck}>Check settings</button></div>`,
     say() {
       const wrong = hasTried ? first.filter(each => each.errors.length) : [];
-      const usual = isNew ? 'The plugin checks the settings first. An empty field has its default.' : 'The connector restarts with the new settings. A secret stays unless you type another.';
+      const usual = isNew
+        ? 'The plugin checks the settings first. An empty field has its default.'
+        : 'The connector restarts with the new settings. A secret stays unless you type another.';
       return {
         go: isNew ? 'Create it' : 'Save settings',
         waits: isChecking,
-        failed: failure || (wrong.length ? `The plugin refuses ${plural(wrong.length, 'setting')}. See ${wrong.map(each => each.name).join(', ')}.` : ''),
-        text: isChecking ? 'The plugin is checking the settings.' : hasTried ? `The last check found no error. ${usual}` : usual,
+        failed:
+          failure ||
+          (wrong.length
+            ? `The plugin refuses ${plural(wrong.length, 'setting')}. See ${wrong.map(each => each.name).join(', ')}.`
+            : ''),
+        text: isChecking
+          ? 'The plugin is checking the settings.'
+          : hasTried
+            ? `The last check found no error. ${usual}`
+            : usual,
       };
     },
     async send() {
       if (!takeText(box())) return;
-      if (!nameOf() || !draft.get(CLASS)) throw new Error('Nothing was created. A connector needs a name and a plugin.');
+      if (!nameOf() || !draft.get(CLASS))
+        throw new Error('Nothing was created. A connector needs a name and a plugin.');
       try {
         const { sentence } = await call(isNew ? 'connector.create' : 'connector.change', request());
         closeForm();

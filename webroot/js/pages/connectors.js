@@ -17,13 +17,17 @@ const ROWS_WITHOUT_FILTER = 10;
 const conditions = { HEALTHY: ['ok', 'healthy'], OLDER: ['info', 'answers'], UNAVAILABLE: ['bad', 'not available'] };
 const levelsOfStates = { RUNNING: 'ok', FAILED: 'bad', PAUSED: 'info', STOPPED: 'info' };
 
-const lagOf = ({ type, lag }) => (type !== 'sink' ? '–' : !lag ? 'unknown' : lag.records ? span(lag.ms / 1000) : 'none');
+const lagOf = ({ type, lag }) =>
+  type !== 'sink' ? '–' : !lag ? 'unknown' : lag.records ? span(lag.ms / 1000) : 'none';
 
 /** `more` follows the cause. */
-const headline = ({ level, said, rest }, more) => health(level === 'INFO' ? undefined : level.toLowerCase(), said, html`${rest} ${more}`);
+const headline = ({ level, said, rest }, more) =>
+  health(level === 'INFO' ? undefined : level.toLowerCase(), said, html`${rest} ${more}`);
 
 const deadLettersLink = (row, topicsHere) =>
-  topicsHere.includes(row?.deadLetters) ? html`<a class="help" href=${addressOf(row.deadLetters, '/messages')}>Dead letters</a>` : nothing;
+  topicsHere.includes(row?.deadLetters)
+    ? html`<a class="help" href=${addressOf(row.deadLetters, '/messages')}>Dead letters</a>`
+    : nothing;
 
 const withoutWorkers = () =>
   html`<section class="hero">${health(undefined, 'No worker of Kafka Connect is named.')}</section>
@@ -48,8 +52,18 @@ const tableRow = row =>
 const table = rows =>
   html`<div class="scroll">
     <table class="glist steady connectors">
-      <thead><tr><th>Connector</th><th>State</th><th class="num wide">Tasks</th><th class="num">Lag</th><th class="wide">Plugin</th></tr></thead>
-      <tbody>${rows.map(tableRow)}</tbody>
+      <thead>
+        <tr>
+          <th>Connector</th>
+          <th>State</th>
+          <th class="num wide">Tasks</th>
+          <th class="num">Lag</th>
+          <th class="wide">Plugin</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${rows.map(tableRow)}
+      </tbody>
     </table>
   </div>`;
 
@@ -63,13 +77,30 @@ const instanceRow = ({ task, state: word, worker, failure }) =>
   html`<li>
     ${state(levelsOfStates[word] ?? 'warn', word.toLowerCase())}
     <div>
-      <p><b>${task === undefined ? 'Connector' : `Task ${task}`}</b> <span class="quiet">${worker && `on ${worker}`}</span></p>
+      <p>
+        <b>${task === undefined ? 'Connector' : `Task ${task}`}</b>
+        <span class="quiet">${worker && `on ${worker}`}</span>
+      </p>
       ${failure ? html`<p>${failure.cause}</p>` : nothing}
-      ${failure?.trace ? html`<details><summary>Stack trace</summary><pre class="json schema" tabindex="0">${failure.trace}</pre></details>` : nothing}
+      ${
+        failure?.trace
+          ? html`<details>
+              <summary>Stack trace</summary>
+              <pre class="json schema" tabindex="0">${failure.trace}</pre>
+            </details>`
+          : nothing
+      }
     </div>
   </li>`;
 
-const pairs = list => html`<dl class="pairs">${list.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+const pairs = list =>
+  html`<dl class="pairs">
+    ${list.map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
 
 export function open(main, place) {
   let query,
@@ -89,7 +120,9 @@ export function open(main, place) {
     if (connector !== query?.connector) [offsets, refusal] = [undefined, ''];
     query = next;
     clearTimeout(timer);
-    const [answering, show] = connector ? [call('connector', { connector }), details] : [call('connectors', { q, page }), list];
+    const [answering, show] = connector
+      ? [call('connector', { connector }), details]
+      : [call('connectors', { q, page }), list];
     const found = await answering.then(
       answer => () => show(answer),
       refused => () => unknown(connector, refused),
@@ -101,35 +134,53 @@ export function open(main, place) {
   }
 
   function refreshLater() {
-    timer = setTimeout(() => (document.hidden || live.paused || !connection.live ? refreshLater() : load(query)), REFRESH_MS);
+    timer = setTimeout(
+      () => (document.hidden || live.paused || !connection.live ? refreshLater() : load(query)),
+      REFRESH_MS,
+    );
   }
 
   const unknown = (connector, refused) =>
-    html`<section class="hero">${health('bad', `${connector ?? 'The connectors'} can’t be shown.`, refused.message)}</section>
+    html`<section class="hero">
+        ${health('bad', `${connector ?? 'The connectors'} can’t be shown.`, refused.message)}
+      </section>
       ${connector ? html`<p><a class="btn" href="/connectors">All connectors</a></p>` : nothing}`;
 
   function list({ headline: told, workers, lagProblem, total, page, pages, rows, topicsHere }) {
     if (!told) return withoutWorkers();
     const about = rows.find(row => row.name === told.connector);
-    const more = told.connector ? html`<a class="help" href=${addressOfConnector(told.connector)}>Open it</a> ${deadLettersLink(about, topicsHere)}` : nothing;
-    const pageLink = (number, text) => html`<a class="btn tiny" href=${withQuery('/connectors', { ...query, page: number })}>${text}</a>`;
+    const more = told.connector
+      ? html`<a class="help" href=${addressOfConnector(told.connector)}>Open it</a>
+          ${deadLettersLink(about, topicsHere)}`
+      : nothing;
+    const pageLink = (number, text) =>
+      html`<a class="btn tiny" href=${withQuery('/connectors', { ...query, page: number })}>${text}</a>`;
     return html`<section class="hero">
         ${headline(told, more)}
         <div class="bar actions"><a class="btn main" href="#connector">Create connector</a></div>
       </section>
-      ${total > ROWS_WITHOUT_FILTER || query.q !== undefined
-        ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" value=${query.q ?? ''} @input=${filter} /></label>`
-        : nothing}
+      ${
+        total > ROWS_WITHOUT_FILTER || query.q !== undefined
+          ? html`<label class="field"
+              ><span>Name contains</span
+              ><input data-search autocomplete="off" spellcheck="false" value=${query.q ?? ''} @input=${filter}
+            /></label>`
+          : nothing
+      }
       ${total ? html`<section class="panel">${rows.length ? table(rows) : html`<p class="pad quiet">No name contains “${query.q}”.</p>`}</section>` : nothing}
-      ${pages > 1
-        ? html`<nav class="bar" aria-label="Pages of the list">
-            <span class="quiet">Page ${count(page)} of ${count(pages)}</span>
-            ${page > 1 ? pageLink(page - 1, 'Back') : nothing}${page < pages ? pageLink(page + 1, 'Next') : nothing}
-          </nav>`
-        : nothing}
+      ${
+        pages > 1
+          ? html`<nav class="bar" aria-label="Pages of the list">
+              <span class="quiet">Page ${count(page)} of ${count(pages)}</span>
+              ${page > 1 ? pageLink(page - 1, 'Back') : nothing}${page < pages ? pageLink(page + 1, 'Next') : nothing}
+            </nav>`
+          : nothing
+      }
       <section class="panel">
         <header><h2>Workers</h2></header>
-        <ul class="rows instances">${workers.map(workerRow)}</ul>
+        <ul class="rows instances">
+          ${workers.map(workerRow)}
+        </ul>
       </section>
       ${lagProblem ? html`<p class="quiet">${lagProblem}</p>` : nothing}`;
   }
@@ -147,8 +198,17 @@ export function open(main, place) {
     const connector = row.name;
     const own = instances[0].state;
     const button = (text, name, body = {}, kind = '') =>
-      html`<button class="btn ${kind}" type="button" ?disabled=${!rights.commands} title=${rights.remedy || nothing} @click=${() => command(name, { connector, ...body })}>${text}</button>`;
-    const topicLink = topic => html`<p>${topicsHere.includes(topic) ? html`<a href=${addressOf(topic)}>${topic}</a>` : topic}</p>`;
+      html`<button
+        class="btn ${kind}"
+        type="button"
+        ?disabled=${!rights.commands}
+        title=${rights.remedy || nothing}
+        @click=${() => command(name, { connector, ...body })}
+      >
+        ${text}
+      </button>`;
+    const topicLink = topic =>
+      html`<p>${topicsHere.includes(topic) ? html`<a href=${addressOf(topic)}>${topic}</a>` : topic}</p>`;
     const isHeld = own === 'PAUSED' || own === 'STOPPED';
     return html`<section class="hero">
         ${headline(told, deadLettersLink(row, topicsHere))}
@@ -162,7 +222,9 @@ export function open(main, place) {
         <div class="stack">
           <section class="panel">
             <header><h2>Tasks</h2></header>
-            <ul class="rows instances">${instances.map(instanceRow)}</ul>
+            <ul class="rows instances">
+              ${instances.map(instanceRow)}
+            </ul>
           </section>
           <section class="panel">
             <header><h2>Settings</h2></header>
@@ -174,10 +236,24 @@ export function open(main, place) {
             <header><h2>Connector</h2></header>
             <div class="pad stack">
               <dl class="facts">
-                <dt>Plugin</dt><dd>${row.plugin}, ${row.type}</dd>
-                <dt>Topics</dt><dd>${!topics ? 'unknown' : topics.length ? topics.map(topicLink) : 'none so far'}</dd>
-                ${row.type === 'sink' ? html`<dt>Lag</dt><dd>${group ? html`<a href=${`/groups/${encodeURIComponent(group)}`}>${lagOf(row)}</a>` : lagOf(row)}</dd>` : nothing}
-                ${row.deadLetters ? html`<dt>Dead letters</dt><dd>${topicLink(row.deadLetters)}</dd>` : nothing}
+                <dt>Plugin</dt>
+                <dd>${row.plugin}, ${row.type}</dd>
+                <dt>Topics</dt>
+                <dd>${!topics ? 'unknown' : topics.length ? topics.map(topicLink) : 'none so far'}</dd>
+                ${
+                  row.type === 'sink'
+                    ? html`<dt>Lag</dt>
+                        <dd>
+                          ${group ? html`<a href=${`/groups/${encodeURIComponent(group)}`}>${lagOf(row)}</a>` : lagOf(row)}
+                        </dd>`
+                    : nothing
+                }
+                ${
+                  row.deadLetters
+                    ? html`<dt>Dead letters</dt>
+                        <dd>${topicLink(row.deadLetters)}</dd>`
+                    : nothing
+                }
               </dl>
               <div class="bar">
                 ${row.state !== 'failed' ? nothing : isHeld ? button('Resume', 'connector.resume') : button('Pause connector', 'connector.pause')}
@@ -186,8 +262,7 @@ export function open(main, place) {
               </div>
             </div>
           </section>
-          ${offsetsPanel(connector)}
-          ${notes.map(text => html`<p class="quiet">${text}</p>`)}
+          ${offsetsPanel(connector)} ${notes.map(text => html`<p class="quiet">${text}</p>`)}
         </div>
       </div>`;
   }
@@ -197,7 +272,9 @@ export function open(main, place) {
       <header><h2>Offsets</h2></header>
       <div class="pad stack">
         ${offsets?.total ? pairs(offsets.offsets.map(each => [each.partition, each.offset])) : nothing}
-        <p class="quiet">${offsets?.failure ?? (offsets ? `It has committed ${plural(offsets.total, 'offset')}.` : 'They say where the connector goes on.')}</p>
+        <p class="quiet">
+          ${offsets?.failure ?? (offsets ? `It has committed ${plural(offsets.total, 'offset')}.` : 'They say where the connector goes on.')}
+        </p>
         <div class="bar">
           <button class="btn" type="button" @click=${() => showOffsets(connector)}>Show offsets</button>
           <a class="btn" href=${withQuery('#connector-removal', { connector, what: 'offsets' })}>Reset</a>

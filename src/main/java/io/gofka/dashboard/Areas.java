@@ -31,7 +31,8 @@ public final class Areas {
         new MessageArea(context),
         new SchemaArea(context),
         new GroupArea(context),
-        new TransactionArea(context), new ConnectArea(context),
+        new TransactionArea(context),
+        new ConnectArea(context),
         new SecurityArea(context),
         new DoctorArea(context));
   }
@@ -48,7 +49,8 @@ public final class Areas {
             new MessageArea(context),
             new SchemaArea(context),
             new GroupArea(context),
-            new TransactionArea(context), new ConnectArea(context),
+            new TransactionArea(context),
+            new ConnectArea(context),
             new FlowArea(context),
             new SecurityArea(context),
             new DoctorArea(context));

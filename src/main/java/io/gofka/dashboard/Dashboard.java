@@ -1,12 +1,11 @@
 package io.gofka.dashboard;
 
-import io.gofka.tools.connect.Overview;
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
 import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.figures.TrafficHistoryShell;
 import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.dashboard.call.Permissions;
@@ -22,6 +21,7 @@ import io.gofka.dashboard.web.RegistryRoutes;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.sasl.LoginAddresses;
+import io.gofka.tools.connect.Overview;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -55,7 +55,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private Optional<SingleSignOnShell> singleSignOn = Optional.empty();
   private LoginsShell logins;
   private Registries registries;
-private ConnectShell connect;
+  private ConnectShell connect;
   private Future<DashboardShell> loaded;
   private Future<RegistryRoutes> registryRoutes;
   private Future<Handler<HttpServerRequest>> page;
@@ -187,16 +187,20 @@ private ConnectShell connect;
   }
 
   /** The connectors for the metrics, without loading the dashboard. Empty without workers. */
-public Future<Optional<Overview>> connectors() {
-return settings.connect().isEmpty() ? Future.succeededFuture(Optional.empty()) : connect().overviewForScrape();
-}
+  public Future<Optional<Overview>> connectors() {
+    return settings.connect().isEmpty()
+        ? Future.succeededFuture(Optional.empty())
+        : connect().overviewForScrape();
+  }
 
-private ConnectShell connect() {
-if (connect == null) { connect = new ConnectShell(vertx, settings.connect(), settings.commands()); }
-return connect;
-}
+  private ConnectShell connect() {
+    if (connect == null) {
+      connect = new ConnectShell(vertx, settings.connect(), settings.commands());
+    }
+    return connect;
+  }
 
-/** Whether the HTTP server needs a login now. */
+  /** Whether the HTTP server needs a login now. */
   public LoginRule loginRule() {
     return logins().rule();
   }
@@ -275,7 +279,9 @@ return connect;
                               memory,
                               extension.get(),
                               logins(),
-                              registries(), connect()).start(traffic))
+                              registries(),
+                              connect())
+                          .start(traffic))
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
     return loaded;
@@ -290,8 +296,10 @@ return connect;
 
   /** Releases everything; the node stops. */
   Future<Void> close() {
-    if (connect != null) { connect.close(); }
-if (registries != null) {
+    if (connect != null) {
+      connect.close();
+    }
+    if (registries != null) {
       registries.close();
     }
     Future<Void> closed =

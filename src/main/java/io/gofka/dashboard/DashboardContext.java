@@ -1,8 +1,8 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Relay;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Caller;
@@ -43,4 +43,5 @@ public record DashboardContext(
     Function<Caller, Optional<Relay>> relay,
     Function<Caller, Registry> registry,
     LoginsShell logins,
-    Function<Cluster, OnPurpose> onPurpose, ConnectShell connect) {}
+    Function<Cluster, OnPurpose> onPurpose,
+    ConnectShell connect) {}

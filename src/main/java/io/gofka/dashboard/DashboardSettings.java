@@ -1,8 +1,8 @@
 package io.gofka.dashboard;
 
-import java.util.Optional;
-import io.gofka.tools.connect.ConnectAddress;
 import io.gofka.dashboard.proxy.ProxySettings;
+import io.gofka.tools.connect.ConnectAddress;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +21,8 @@ public record DashboardSettings(
     boolean chaos,
     Set<String> hosts,
     String path,
-    ProxySettings restProxy, Optional<ConnectAddress> connect) {
+    ProxySettings restProxy,
+    Optional<ConnectAddress> connect) {
   /**
    * Size of a command, over the socket or the HTTP API: a record of the usual largest size fits in.
    */

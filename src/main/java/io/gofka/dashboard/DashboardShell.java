@@ -1,7 +1,7 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.OwnLagsShell;
 import io.gofka.dashboard.call.Call;
@@ -48,7 +48,8 @@ final class DashboardShell {
       ClusterMemory memory,
       Extension extension,
       LoginsShell logins,
-      Registries registries, ConnectShell connect) {
+      Registries registries,
+      ConnectShell connect) {
     this.vertx = vertx;
     this.settings = settings;
     this.cluster = new ClusterShell(vertx, bus, settings.selfNodeId(), links, memory);
@@ -68,7 +69,8 @@ final class DashboardShell {
             clients::relay,
             registries::forPage,
             logins,
-            extension::onPurpose, connect);
+            extension::onPurpose,
+            connect);
     this.areas = Areas.create(context, extension);
   }
 

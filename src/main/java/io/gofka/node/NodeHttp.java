@@ -2,7 +2,6 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
-import io.gofka.node.config.ConnectKeys;
 import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
@@ -23,6 +22,7 @@ import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.node.config.ConnectKeys;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
@@ -260,7 +260,8 @@ final class NodeHttp {
         sync,
         dashboard::handleIfForRegistry,
         config.get(NodeKeys.VISUALIZER_ENABLED) ? Optional.of(dashboard) : Optional.empty(),
-        dashboard::lags, dashboard::connectors,
+        dashboard::lags,
+        dashboard::connectors,
         this::brokerSettings);
   }
 
@@ -358,7 +359,8 @@ final class NodeHttp {
         config.get(NodeKeys.CHAOS_ENABLED),
         hosts,
         config.find(NodeKeys.HTTP_PATH).orElse(""),
-        RestProxyKeys.read(config), ConnectKeys.workers(config));
+        RestProxyKeys.read(config),
+        ConnectKeys.workers(config));
   }
 
   /** As people on this machine can open it. */

@@ -1,7 +1,7 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.chaos.ChaosExtension;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.cluster.TestCluster;
@@ -22,7 +22,9 @@ public final class AllAreas {
 
   public static List<Call> calls(List<Area> areas) {
     Call me =
-        Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT, Optional.empty()));
+        Me.call(
+            new DashboardSettings(
+                "gofka-1", true, true, Set.of(), "", ProxySettings.DEFAULT, Optional.empty()));
     return Stream.concat(Stream.of(me), areas.stream().flatMap(area -> area.calls().stream()))
         .toList();
   }
@@ -46,6 +48,7 @@ public final class AllAreas {
           throw new IllegalStateException("no registry");
         },
         LoginsShell.none(),
-        extension::onPurpose, new ConnectShell(vertx, Optional.empty(), true));
+        extension::onPurpose,
+        new ConnectShell(vertx, Optional.empty(), true));
   }
 }

@@ -3,9 +3,9 @@ package io.gofka.dashboard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.client.GofkaException;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
@@ -102,7 +102,8 @@ class QuestionTimeoutsTest {
               throw new IllegalStateException("no registry");
             },
             LoginsShell.none(),
-            chaos::onPurpose, new ConnectShell(vertx, Optional.empty(), true)),
+            chaos::onPurpose,
+            new ConnectShell(vertx, Optional.empty(), true)),
         chaos);
   }
 

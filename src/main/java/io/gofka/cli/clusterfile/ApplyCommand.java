@@ -3,6 +3,7 @@ package io.gofka.cli.clusterfile;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.connection.Login;
 import io.gofka.node.config.file.References;
@@ -35,6 +36,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
   @Mixin private RegistryOptions registry;
+  @Mixin private ConnectOptions connect;
   @Mixin private PlanOptions confirmation;
 
   @Parameters(paramLabel = "FILE", description = "The cluster file, in YAML.")
@@ -49,7 +51,8 @@ public final class ApplyCommand implements Callable<Integer> {
 
   @Option(
       names = "--set-passwords",
-      description = "Also set the passwords of users that exist. Passwords can't be compared.")
+      description =
+          "Also set the passwords of users that exist, and the secrets of connectors. They can't be compared.")
   private boolean setPasswords;
 
   @Option(
@@ -64,7 +67,7 @@ public final class ApplyCommand implements Callable<Integer> {
     if (keepRecords && delete) {
       throw connection.mistake("--keep-records and --delete can't be combined");
     }
-    FileSession session = new FileSession(connection, registry);
+    FileSession session = new FileSession(connection, registry, connect);
     return session.run(
         () -> ClusterFileReader.read(file),
         applier -> {

@@ -2,6 +2,7 @@ package io.gofka.cli.clusterfile;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.tools.clusterfile.format.ClusterFileReader;
 import io.gofka.tools.clusterfile.plan.ChangePlan;
@@ -27,13 +28,14 @@ public final class DiffCommand implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
   @Mixin private RegistryOptions registry;
+  @Mixin private ConnectOptions connect;
 
   @Parameters(paramLabel = "FILE", description = "The cluster file, in YAML.")
   private Path file;
 
   @Override
   public Integer call() {
-    return new FileSession(connection, registry)
+    return new FileSession(connection, registry, connect)
         .run(
             () -> ClusterFileReader.read(file),
             applier ->

@@ -2,6 +2,7 @@ package io.gofka.cli.clusterfile;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterState;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Option;
     description = {
       ExportCommand.SUMMARY,
       "The file has topics, group settings, users, user groups, ACLs, quotas and schemas, but neither records nor"
-          + " passwords."
+          + " passwords. With --connect, it also has connectors."
     },
     abbreviateSynopsis = true)
 public final class ExportCommand implements Callable<Integer> {
@@ -39,6 +40,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
   @Mixin private RegistryOptions registry;
+  @Mixin private ConnectOptions connect;
 
   @Option(
       names = {"-o", "--output"},
@@ -50,7 +52,7 @@ public final class ExportCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "KIND[=PATTERN]",
       description =
-          "Export only topics, groups, users, user-groups, acls, quotas or schemas, such as 'topics=shop.*'. May"
+          "Export only topics, groups, users, user-groups, acls, quotas, schemas or connectors, such as 'topics=shop.*'. May"
               + " be repeated.")
   private List<String> only = List.of();
 
@@ -62,9 +64,12 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Ownership selection =
-        only.isEmpty() ? Ownership.EVERYTHING : connection.checked(this::selection);
-    return new FileSession(connection, registry)
+    Ownership all =
+        connect.find(connection).isPresent()
+            ? Ownership.EVERYTHING
+            : Ownership.EVERYTHING.without(Kind.CONNECTORS);
+    Ownership selection = only.isEmpty() ? all : connection.checked(this::selection);
+    return new FileSession(connection, registry, connect)
         .run(() -> ClusterFile.owning(selection), applier -> write(applier.state(), selection));
   }
 

@@ -2,6 +2,7 @@ package io.gofka.cli.clusterfile;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.schema.Registry;
 import io.gofka.schema.SchemaCache;
@@ -10,6 +11,8 @@ import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterFileException;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.apply.Applier;
+import io.gofka.tools.connect.ConnectAddress;
+import io.gofka.tools.connect.Connectors;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -20,9 +23,11 @@ final class FileSession {
 
   private final ClientConnection connection;
   private final RegistryOptions options;
+  private final ConnectOptions connect;
   private Optional<Registry> registry = Optional.empty();
 
-  FileSession(ClientConnection connection, RegistryOptions options) {
+  FileSession(ClientConnection connection, RegistryOptions options, ConnectOptions connect) {
+    this.connect = connect;
     this.connection = connection;
     this.options = options;
   }
@@ -38,8 +43,14 @@ final class FileSession {
     if (file.concerns(Kind.SCHEMAS)) {
       options.check(connection);
     }
+    Optional<ConnectAddress> workers =
+        file.concerns(Kind.CONNECTORS) ? connect.find(connection) : Optional.empty();
     return connection.administer(
-        tools -> task.run(new Applier(tools, () -> registry(tools, file), file)));
+        tools -> {
+          Applier applier = new Applier(tools, () -> registry(tools, file), file);
+          workers.ifPresent(address -> applier.useWorkers(new Connectors(tools.vertx(), address)));
+          return task.run(applier);
+        });
   }
 
   int refuse(ClusterFileException problems) {

@@ -1,8 +1,8 @@
 package io.gofka.cli.dashboard;
 
-import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
+import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientThreads;
@@ -41,7 +41,7 @@ public final class DashboardCommand implements Callable<Integer> {
 
   @Mixin private ClientConnection connection;
   @Mixin private RegistryOptions registry;
-@Mixin private ConnectOptions connect;
+  @Mixin private ConnectOptions connect;
 
   @Option(
       names = "--commands",
@@ -60,7 +60,7 @@ public final class DashboardCommand implements Callable<Integer> {
       throw connection.mistake("--http-port takes 0 to " + LAST_PORT + ", not " + httpPort);
     }
     registry.check(connection);
-connect.find(connection);
+    connect.find(connection);
     Vertx vertx = ClientThreads.ownVertx();
     try {
       return connection.use(
@@ -75,7 +75,12 @@ connect.find(connection);
         new StandaloneVerticle(
             vertx,
             new StandaloneVerticle.Settings(
-                client, pollClient, findRegistry(Tools.of(client)), connect.find(connection), httpPort, commands));
+                client,
+                pollClient,
+                findRegistry(Tools.of(client)),
+                connect.find(connection),
+                httpPort,
+                commands));
     try {
       await(vertx.deployVerticle(dashboard));
       announce(dashboard.url());

@@ -1,17 +1,17 @@
 package io.gofka.cli.doctor;
 
-import io.gofka.tools.connect.ConnectCheck;
-import io.gofka.tools.connect.Connectors;
-import io.gofka.tools.connect.Overview;
-import io.gofka.tools.connect.ConnectAddress;
-import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.cli.connect.ConnectOptions;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.Version;
+import io.gofka.cli.connect.ConnectOptions;
+import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.common.Clock;
 import io.gofka.common.Printable;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.connect.ConnectAddress;
+import io.gofka.tools.connect.ConnectCheck;
+import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.Overview;
 import io.gofka.tools.doctor.Diagnosis;
 import io.gofka.tools.doctor.Finding;
 import io.gofka.tools.doctor.Finding.Status;
@@ -60,7 +60,7 @@ public final class DoctorCommand implements Callable<Integer> {
   private static final int UNSAFE = 3;
 
   @Mixin private ClientConnection connection;
-@Mixin private ConnectOptions connect;
+  @Mixin private ConnectOptions connect;
 
   @Option(names = "--topic", paramLabel = "TOPIC", description = "Check the rights on this topic.")
   private String topic;
@@ -88,7 +88,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
-connect.find(connection);
+    connect.find(connection);
     return connection.administer(this::examine);
   }
 
@@ -117,7 +117,7 @@ connect.find(connection);
       findings.addAll(ClusterChecks.skipped());
     }
     connect.find(connection).ifPresent(workers -> findings.addAll(checkConnect(tools, workers)));
-Diagnosis diagnosis = new Diagnosis(findings);
+    Diagnosis diagnosis = new Diagnosis(findings);
     connection.print(DiagnosisText.of(diagnosis, connection::withClusterOptions), diagnosis.json());
     connection.out().flush();
     if (bundleFile == null) {
@@ -134,12 +134,12 @@ Diagnosis diagnosis = new Diagnosis(findings);
   }
 
   /** A bundle has no records, which the message of a failed task can quote. */
-private List<Finding> checkConnect(Tools tools, ConnectAddress workers) {
-Overview overview = RegistryOptions.await(new Connectors(tools.vertx(), workers).overview());
-return ConnectCheck.of(bundleFile == null ? overview : overview.withoutMessages());
-}
+  private List<Finding> checkConnect(Tools tools, ConnectAddress workers) {
+    Overview overview = RegistryOptions.await(new Connectors(tools.vertx(), workers).overview());
+    return ConnectCheck.of(bundleFile == null ? overview : overview.withoutMessages());
+  }
 
-private ClusterFacts readFacts(Tools tools) {
+  private ClusterFacts readFacts(Tools tools) {
     return new FactReader(tools, connection.timeout()).read().await().indefinitely();
   }
 

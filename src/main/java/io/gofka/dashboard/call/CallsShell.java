@@ -28,7 +28,8 @@ public final class CallsShell {
   private static final List<String> TARGETS =
       List.of(
           "topic",
-          "subject", "connector",
+          "subject",
+          "connector",
           "source",
           "destinations",
           "group",

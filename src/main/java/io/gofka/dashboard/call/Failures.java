@@ -2,13 +2,13 @@ package io.gofka.dashboard.call;
 
 import static io.gofka.client.connection.Failures.toUser;
 
-import io.gofka.tools.connect.ConnectException;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Words;
 import io.gofka.schema.RegistryException;
+import io.gofka.tools.connect.ConnectException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -23,7 +23,8 @@ public final class Failures {
         || cause instanceof ClientException
         || cause instanceof GofkaException
         || cause instanceof RegistryException
-        || cause instanceof ConnectException || isWrongArgument(cause));
+        || cause instanceof ConnectException
+        || isWrongArgument(cause));
   }
 
   /** The client refuses wrong names and values in this way. Subclasses come from elsewhere. */
@@ -52,8 +53,10 @@ public final class Failures {
     if (cause instanceof RegistryException ofRegistry) {
       return new Refused(kind(ofRegistry), message);
     }
-    if (cause instanceof ConnectException ofConnect) { return new Refused(kind(ofConnect), ofConnect.code(), message); }
-Optional<ErrorCode> code = code(cause);
+    if (cause instanceof ConnectException ofConnect) {
+      return new Refused(kind(ofConnect), ofConnect.code(), message);
+    }
+    Optional<ErrorCode> code = code(cause);
     if (cause instanceof GofkaException.Unavailable unavailable) {
       return refused(
           unavailable.outcomeUnknown() ? Refused.Kind.NO_ANSWER : Refused.Kind.UNAVAILABLE,
@@ -147,17 +150,17 @@ Optional<ErrorCode> code = code(cause);
   }
 
   /** Never NOT_LOGGED_IN either: workers get the dashboard's login. */
-private static Refused.Kind kind(ConnectException cause) {
-return switch (cause.kind()) {
-case UNREACHABLE, REBALANCING, LOGIN_REFUSED -> Refused.Kind.UNAVAILABLE;
-case NO_ANSWER -> Refused.Kind.NO_ANSWER;
-case NOT_FOUND -> Refused.Kind.NOT_FOUND;
-case INVALID -> Refused.Kind.BAD_REQUEST;
-case UNSUPPORTED, REFUSED -> Refused.Kind.CONFLICT;
-};
-}
+  private static Refused.Kind kind(ConnectException cause) {
+    return switch (cause.kind()) {
+      case UNREACHABLE, REBALANCING, LOGIN_REFUSED -> Refused.Kind.UNAVAILABLE;
+      case NO_ANSWER -> Refused.Kind.NO_ANSWER;
+      case NOT_FOUND -> Refused.Kind.NOT_FOUND;
+      case INVALID -> Refused.Kind.BAD_REQUEST;
+      case UNSUPPORTED, REFUSED -> Refused.Kind.CONFLICT;
+    };
+  }
 
-private static Refused.Kind kind(ErrorCode code) {
+  private static Refused.Kind kind(ErrorCode code) {
     return switch (code) {
       case UNKNOWN_TOPIC_OR_PARTITION,
           UNKNOWN_TOPIC_ID,

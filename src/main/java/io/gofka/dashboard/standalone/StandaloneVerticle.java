@@ -1,7 +1,5 @@
 package io.gofka.dashboard.standalone;
 
-import io.gofka.tools.connect.ConnectAddress;
-import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Areas;
@@ -9,6 +7,7 @@ import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.DashboardSettings;
 import io.gofka.dashboard.Me;
 import io.gofka.dashboard.admission.Admission;
+import io.gofka.dashboard.area.connect.ConnectShell;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Access;
@@ -28,6 +27,7 @@ import io.gofka.platform.bus.BusVerticle;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.gofka.tools.connect.ConnectAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -76,13 +76,18 @@ public final class StandaloneVerticle extends BusVerticle {
    * @param commands whether the page may change the cluster
    */
   public record Settings(
-      Gofka client, Gofka pollClient, Optional<Registry> registry, Optional<ConnectAddress> connect, int port, boolean commands) {}
+      Gofka client,
+      Gofka pollClient,
+      Optional<Registry> registry,
+      Optional<ConnectAddress> connect,
+      int port,
+      boolean commands) {}
 
   private final Settings settings;
   private final SecretPath secret = new SecretPath();
   private final Admission admission = new Admission();
   private PolledCluster cluster;
-private ConnectShell connect;
+  private ConnectShell connect;
   private List<Area> areas = List.of();
   private HttpServer server;
 
@@ -95,7 +100,7 @@ private ConnectShell connect;
   @Override
   public Future<?> start() {
     cluster = new PolledCluster(vertx, settings.pollClient());
-connect = new ConnectShell(vertx, settings.connect(), true);
+    connect = new ConnectShell(vertx, settings.connect(), true);
 
     server = admission.guard(vertx.createHttpServer(serverOptions()), secret.guard(router()));
     return server.listen(settings.port(), HOST).compose(listening -> cluster.start());
@@ -109,7 +114,8 @@ connect = new ConnectShell(vertx, settings.connect(), true);
   @Override
   public Future<?> stop() {
     return Future.join(areas.stream().map(Area::close).toList())
-        .eventually(connect::close).eventually(cluster::close)
+        .eventually(connect::close)
+        .eventually(cluster::close)
         .eventually(super::stop);
   }
 
@@ -176,7 +182,8 @@ connect = new ConnectShell(vertx, settings.connect(), true);
         caller -> Optional.empty(),
         caller -> registry,
         logins,
-        any -> OnPurpose.NOTHING, connect);
+        any -> OnPurpose.NOTHING,
+        connect);
   }
 
   private static Registry missingRegistry() {

@@ -38,7 +38,7 @@ final class ClusterRules {
     rules.mistakes.addAll(DiscoveryRules.check(values));
     rules.mistakes.addAll(ClusterSecurityKeys.check(values));
     rules.mistakes.addAll(RegistryKeys.check(values));
-rules.mistakes.addAll(ConnectKeys.check(values));
+    rules.mistakes.addAll(ConnectKeys.check(values));
     return rules.mistakes;
   }
 

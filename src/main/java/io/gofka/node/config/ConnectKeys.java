@@ -1,6 +1,9 @@
 package io.gofka.node.config;
 
-import static io.gofka.platform.config.KeyBuilder.ofForm;import io.gofka.platform.config.ConfigKey;import io.gofka.platform.config.KeySection;
+import static io.gofka.platform.config.KeyBuilder.ofForm;
+
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.KeySection;
 import io.gofka.tools.connect.ConnectAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +63,8 @@ public final class ConnectKeys {
   /** Settings that would have no effect. */
   static List<Mistake> check(NodeValues values) {
     if (values.isSet(TOKEN.name()) && values.isSet(USER.name())) {
-      return List.of(Mistake.refused(values.setting(TOKEN.name()), "", USER.name() + " is set too"));
+      return List.of(
+          Mistake.refused(values.setting(TOKEN.name()), "", USER.name() + " is set too"));
     }
     return Stream.of(
             RegistryKeys.needs(values, USER, URL),

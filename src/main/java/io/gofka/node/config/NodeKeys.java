@@ -339,7 +339,8 @@ public final class NodeKeys {
               PageClientKeys.KEYS,
               HTTP_KEYS,
               RestProxyKeys.KEYS,
-              RegistryKeys.KEYS, ConnectKeys.KEYS)
+              RegistryKeys.KEYS,
+              ConnectKeys.KEYS)
           .flatMap(section -> section.keys().stream())
           .toList();
 

@@ -13,13 +13,17 @@ final class ConnectMetrics {
 
   static String text(Overview overview) {
     MetricsText text = new MetricsText();
-    text.gauge("gofka_connect_up", "1 if a worker of Kafka Connect has told the states of the connectors.");
+    text.gauge(
+        "gofka_connect_up",
+        "1 if a worker of Kafka Connect has told the states of the connectors.");
     text.sample(overview.problem().isEmpty() ? 1 : 0);
     text.gauge(
-        "gofka_connect_worker_up", "0 if the worker is down, slow, starting or rebalancing, or refuses the login.");
+        "gofka_connect_worker_up",
+        "0 if the worker is down, slow, starting or rebalancing, or refuses the login.");
     overview.workers().forEach(it -> text.sample("worker", it.url(), it.isAvailable() ? 1 : 0));
     text.gauge(
-        "gofka_connect_failed_tasks", "Failed tasks of the connector, plus 1 if the connector itself has failed.");
+        "gofka_connect_failed_tasks",
+        "Failed tasks of the connector, plus 1 if the connector itself has failed.");
     overview.connectors().stream()
         .filter(connector -> connector.name().length() <= MAX_NAME_CHARS)
         .sorted(Comparator.comparing((Connector connector) -> connector.failed().isEmpty()))

@@ -1,7 +1,5 @@
 package io.gofka.node.metrics;
 
-import io.gofka.tools.connect.Overview;
-import java.util.function.Supplier;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.coordinator.group.message.ListOffsetsInUse.OffsetsInUse;
@@ -18,6 +16,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.tools.connect.Overview;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -34,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
@@ -73,7 +73,8 @@ public final class MetricsVerticle extends BusVerticle {
       Optional<InitialSync> sync,
       Predicate<HttpServerRequest> registry,
       Optional<Handler<HttpServerRequest>> dashboard,
-      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags, Supplier<Future<Optional<Overview>>> connectors,
+      Function<List<OffsetsInUse>, Future<List<TopicLag>>> lags,
+      Supplier<Future<Optional<Overview>>> connectors,
       Function<ClusterImage, Optional<BrokerConfig>> settings) {}
 
   private final Admission admission;

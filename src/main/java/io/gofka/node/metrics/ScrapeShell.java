@@ -74,7 +74,8 @@ public final class ScrapeShell {
             groups(),
             lags(),
             shares(),
-            mirrors(), connectors(),
+            mirrors(),
+            connectors(),
             tiers(),
             quotas(),
             pushed());
@@ -164,11 +165,14 @@ public final class ScrapeShell {
   }
 
   /** Empty on a node that knows no worker of Kafka Connect. */
-private Future<String> connectors() {
-return parts.connectors().get().map(known -> known.isEmpty() ? "" : ConnectMetrics.text(known.get()));
-}
+  private Future<String> connectors() {
+    return parts
+        .connectors()
+        .get()
+        .map(known -> known.isEmpty() ? "" : ConnectMetrics.text(known.get()));
+  }
 
-/** Empty on a node without a bucket. */
+  /** Empty on a node without a bucket. */
   private Future<String> tiers() {
     return bus.request(LogAddresses.TIER_STATUS, MeasureTiers.UNCHECKED)
         .map(TierMetrics::text)

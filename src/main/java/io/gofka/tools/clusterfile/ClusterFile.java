@@ -32,7 +32,15 @@ public record ClusterFile(
     SortedMap<Acl, Integer> acls,
     SortedMap<String, Limits> quotas,
     Settings registry,
-    SortedMap<String, Subject> schemas) {
+    SortedMap<String, Subject> schemas,
+    SortedMap<String, Connector> connectors) {
+
+  /**
+   * A connector of Kafka Connect.
+   *
+   * @param secrets references in the form {@code ${provider:…}}, by the names of further settings
+   */
+  public record Connector(Settings settings, SortedMap<String, String> secrets) {}
 
   /** A number that is empty is the broker's default for a new topic, and is never compared. */
   public record Topic(OptionalInt partitions, OptionalInt replicas, Settings settings) {
@@ -81,6 +89,7 @@ public record ClusterFile(
         new TreeMap<>(Acl.ORDER),
         new TreeMap<>(),
         Settings.NONE,
+        new TreeMap<>(),
         new TreeMap<>());
   }
 
@@ -94,6 +103,7 @@ public record ClusterFile(
           case USER_GROUPS -> userGroups.isEmpty();
           case ACLS -> acls.isEmpty();
           case QUOTAS -> quotas.isEmpty();
+          case CONNECTORS -> connectors.isEmpty();
           case SCHEMAS -> schemas.isEmpty() && registry.values().isEmpty();
         };
   }
@@ -118,6 +128,17 @@ public record ClusterFile(
                   new Settings(wanted.line(), values, wanted.settings().lines())));
         });
     return new ClusterFile(
-        name, text, owns, smaller, groups, users, userGroups, acls, quotas, registry, schemas);
+        name,
+        text,
+        owns,
+        smaller,
+        groups,
+        users,
+        userGroups,
+        acls,
+        quotas,
+        registry,
+        schemas,
+        connectors);
   }
 }

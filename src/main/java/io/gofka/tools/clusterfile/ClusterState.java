@@ -26,6 +26,7 @@ import java.util.UUID;
  * @param acls empty if the cluster has no authorizer
  * @param quotas by the text of their entities
  * @param registry the settings of the whole schema registry
+ * @param connectors the settings of each, with masked secrets
  */
 public record ClusterState(
     SortedMap<String, Topic> topics,
@@ -36,6 +37,7 @@ public record ClusterState(
     SortedMap<String, Quota> quotas,
     SortedMap<String, String> registry,
     SortedMap<String, Subject> schemas,
+    SortedMap<String, SortedMap<String, String>> connectors,
     Dependents dependents,
     List<Gap> gaps) {
 

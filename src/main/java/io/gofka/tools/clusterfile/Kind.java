@@ -12,7 +12,8 @@ public enum Kind {
   USER_GROUPS("user group"),
   ACLS("ACL"),
   QUOTAS("quota"),
-  SCHEMAS("subject");
+  SCHEMAS("subject"),
+  CONNECTORS("connector");
 
   private final String noun;
 

@@ -5,6 +5,7 @@ import io.gofka.common.UserGroupNames;
 import io.gofka.tools.admin.AclWords;
 import io.gofka.tools.admin.Quota;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -58,6 +59,12 @@ public record Ownership(Map<Kind, List<String>> patterns) {
       return UserGroupNames.group(text);
     }
     return kind == Kind.ACLS ? AclWords.principal(text) : text;
+  }
+
+  public Ownership without(Kind kind) {
+    Map<Kind, List<String>> rest = new HashMap<>(patterns);
+    rest.remove(kind);
+    return new Ownership(rest);
   }
 
   public List<String> of(Kind kind) {

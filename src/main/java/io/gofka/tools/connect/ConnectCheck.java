@@ -31,7 +31,8 @@ public final class ConnectCheck {
           "Remove the cause, then run %s."
               .formatted(ShellCommand.of("gofka connectors restart %s", name).inQuotes());
       findings.add(
-          Finding.failure(Check.CONNECT, Cause.CONNECTOR_FAILED, overview.headline().text(), remedy));
+          Finding.failure(
+              Check.CONNECT, Cause.CONNECTOR_FAILED, overview.headline().text(), remedy));
     }
     List<ConnectorRow> waiting = at(Level.WARN, overview);
     if (!waiting.isEmpty()) {
@@ -46,12 +47,14 @@ public final class ConnectCheck {
     for (Worker worker : overview.workers()) {
       if (!worker.isAvailable()) {
         findings.add(
-            Finding.warning(Check.CONNECT, Cause.CONNECT_WORKER_MISSING, worker.note(), ABOUT_WORKERS));
+            Finding.warning(
+                Check.CONNECT, Cause.CONNECT_WORKER_MISSING, worker.note(), ABOUT_WORKERS));
       } else if (worker.condition() == Worker.Condition.OLDER) {
         findings.add(Finding.notChecked(Check.CONNECT, worker.note()));
       }
     }
-    String passed = "No task has failed; " + Counts.of(overview.connectors().size(), "connector") + ".";
+    String passed =
+        "No task has failed; " + Counts.of(overview.connectors().size(), "connector") + ".";
     return findings.isEmpty() ? List.of(Finding.ok(Check.CONNECT, passed)) : findings;
   }
 

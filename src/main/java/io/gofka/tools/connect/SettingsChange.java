@@ -58,9 +58,11 @@ public record SettingsChange(
   }
 
   /** What users are told once a worker has taken the change. */
-public String savedSentence() { return "Connector '" + connector + "' is " + (isNew ? "created." : "changed."); }
+  public String savedSentence() {
+    return "Connector '" + connector + "' is " + (isNew ? "created." : "changed.");
+  }
 
-private static ConnectException invalid(String message) {
+  private static ConnectException invalid(String message) {
     return new ConnectException(Kind.INVALID, message);
   }
 

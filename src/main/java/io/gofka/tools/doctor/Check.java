@@ -24,7 +24,7 @@ public enum Check {
   VERSIONS("Versions"),
   ACCESS("Access"),
   PROTECTION("Protection"),
-CONNECT("Kafka Connect");
+  CONNECT("Kafka Connect");
 
   private final String title;
 
@@ -37,9 +37,11 @@ CONNECT("Kafka Connect");
   }
 
   /** Whether each cluster gets this check. Kafka Connect is checked only if workers are named. */
-public boolean isOfEveryCluster() { return isOfCluster() && this != CONNECT; }
+  public boolean isOfEveryCluster() {
+    return isOfCluster() && this != CONNECT;
+  }
 
-public boolean isOfCluster() {
+  public boolean isOfCluster() {
     return compareTo(NODES) >= 0;
   }
 }

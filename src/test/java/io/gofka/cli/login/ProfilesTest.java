@@ -154,6 +154,24 @@ class ProfilesTest {
     assertRefused(why, () -> given(words).security());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--profile=etl, https://own, true",
+    "--profile=etl --connect=https://other, https://other, false",
+    "--connect=https://other --user=ann GOFKA_PASSWORD=x, https://other, false"
+  })
+  void workerGetsOnlyTheLoginThatIsMeantForIt(String words, String url, boolean isSent) {
+    String own = "--bootstrap=prod:1 --connect=https://own --connect-user=bob";
+    var secret = environment("GOFKA_CONNECT_PASSWORD=y");
+    profiles.add("etl", Given.forNewProfile(options(own), secret).asProperties());
+
+    var worker = given(words).connect().address().orElseThrow().rest().servers().get(0);
+
+    assertEquals(url, worker.url());
+    assertEquals(isSent, worker.authorization().isPresent());
+    assertTrue(profiles.peek("etl").hasSecrets());
+  }
+
   private void addWithIssuer(String words) {
     profiles.add("sso", Given.forNewProfile(options(words), environment("")).asProperties());
   }

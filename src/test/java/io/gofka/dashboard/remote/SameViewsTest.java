@@ -129,7 +129,9 @@ class SameViewsTest {
       protectOrders();
       var polling =
           new StandaloneVerticle(
-              vertx, new StandaloneVerticle.Settings(client, client, Optional.empty(), Optional.empty(), 0, false));
+              vertx,
+              new StandaloneVerticle.Settings(
+                  client, client, Optional.empty(), Optional.empty(), 0, false));
       Hang.await(vertx.deployVerticle(polling));
       WebSocketClient sockets = vertx.createWebSocketClient();
       keepViewsOpen(sockets, ownPage());

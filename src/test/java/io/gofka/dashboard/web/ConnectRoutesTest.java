@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.support.InCi;
 import io.gofka.system.process.Await;
 import io.gofka.tools.connect.MockWorker;
@@ -14,9 +19,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** What a node's HTTP server tells of Kafka Connect, and who may change it. */
 @InCi
@@ -29,8 +37,28 @@ class ConnectRoutesTest {
 
   @TempDir private Path folder;
 
+  private final Logger auditLog = (Logger) LoggerFactory.getLogger(AuditLog.LOGGER);
+  private final Level auditLevel = auditLog.getLevel();
+  private final List<String> audit = new CopyOnWriteArrayList<>();
+  private final AppenderBase<ILoggingEvent> appender =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          audit.add(event.getFormattedMessage());
+        }
+      };
+
+  @BeforeEach
+  void readAuditLog() {
+    appender.start();
+    auditLog.addAppender(appender);
+    auditLog.setLevel(Level.INFO);
+  }
+
   @AfterEach
   void stopWorker() {
+    auditLog.detachAppender(appender);
+    auditLog.setLevel(auditLevel);
     worker.close();
   }
 
@@ -87,6 +115,12 @@ class ConnectRoutesTest {
           worker.config("in"));
       awaitText(node, "ann", "/connectors", "All 2 connectors are running.");
       assertEquals(Set.of("Basic Z29ma2E6czM="), Set.copyOf(worker.logins));
+      Await.until(
+          audit::toString,
+          () ->
+              audit.stream()
+                  .anyMatch(line -> line.matches(".*ann.*connector.change.*connector=in.*")));
+      assertFalse(audit.toString().contains("note"), audit::toString);
     }
   }
 
@@ -103,7 +137,8 @@ class ConnectRoutesTest {
       CommandLineCalls doctor = new CommandLineCalls();
       String broker = node.node().address();
       assertEquals(3, doctor.run(List.of("doctor", "-b", broker, "--connect", worker.url())));
-      assertHas(doctor.out.toString(), "in has failed. Task 0: Unreadable", "connectors restart in");
+      assertHas(
+          doctor.out.toString(), "in has failed. Task 0: Unreadable", "connectors restart in");
 
       worker.instead = request -> MockWorker.SILENCE;
       assertEquals(200, node.send("GET", "/api/v1/topics", "").statusCode());

@@ -2,8 +2,8 @@ package io.gofka.dashboard.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.tools.connect.MockWorker;
 import io.gofka.support.InCi;
+import io.gofka.tools.connect.MockWorker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -79,13 +79,19 @@ class DescribedAnswersTest {
           "0",
           "offset",
           "0",
-          "at", "0", "connector", "shop");
+          "at",
+          "0",
+          "connector",
+          "shop");
 
   private final List<String> problems = new ArrayList<>();
 
   @Test
   void everyReadAndTheUsualCommandsAnswerAsDescribed(@TempDir Path folder) {
-    try (var worker = new MockWorker(); var node = new SecuredNode(folder, SecuredNode.LOCKED + "visualizer.connect.url: " + worker.url())) {
+    try (var worker = new MockWorker();
+        var node =
+            new SecuredNode(
+                folder, SecuredNode.LOCKED + "visualizer.connect.url: " + worker.url())) {
       JsonObject paths = node.done("admin", "GET", "/openapi.json", "").getJsonObject("paths");
       REQUESTS.lines().forEach(request -> check(node, paths, request));
       SecuredNode.eventually(

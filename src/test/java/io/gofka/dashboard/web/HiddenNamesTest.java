@@ -79,7 +79,8 @@ class HiddenNamesTest {
           Map.ofEntries(
               Map.entry("topic", List.of(TOPIC)),
               Map.entry("name", List.of(TOPIC)),
-              Map.entry("group", GROUPS), Map.entry("connector", List.of(PlantedNames.CONNECTOR)),
+              Map.entry("group", GROUPS),
+              Map.entry("connector", List.of(PlantedNames.CONNECTOR)),
               Map.entry("subject", List.of(SUBJECT)),
               Map.entry("schema", List.of(PlantedNames.SCHEMA)),
               Map.entry("schemaId", List.of(1, 2)),

@@ -3,9 +3,9 @@ package io.gofka.dashboard.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.gofka.tools.connect.MockWorker;
 import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
+import io.gofka.tools.connect.MockWorker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -91,13 +91,20 @@ final class PlantedNames implements AutoCloseable {
   private final Deque<Runnable> closers = new ArrayDeque<>();
 
   PlantedNames(Path folder) {
-MockWorker worker = new MockWorker().with(CONNECTOR, MockWorker.SOURCE, "topic", SECRET_TOPIC)
-.with("copy-of-" + SECRET_TOPIC, MockWorker.SOURCE, "topic", TOPIC).fail(CONNECTOR, "a.Unreadable: " + String.join(" ", ALL));
-closers.push(worker::close);
+    MockWorker worker =
+        new MockWorker()
+            .with(CONNECTOR, MockWorker.SOURCE, "topic", SECRET_TOPIC)
+            .with("copy-of-" + SECRET_TOPIC, MockWorker.SOURCE, "topic", TOPIC)
+            .fail(CONNECTOR, "a.Unreadable: " + String.join(" ", ALL));
+    closers.push(worker::close);
     node =
         new SecuredNode(
             folder,
-            SecuredNode.LOCKED + "visualizer.connect.url: " + worker.url() + "\n" + """
+            SecuredNode.LOCKED
+                + "visualizer.connect.url: "
+                + worker.url()
+                + "\n"
+                + """
                 kafka.offsets.topic.num.partitions: 1
                 kafka.transaction.state.log.num.partitions: 1
                 kafka.share.coordinator.state.topic.num.partitions: 1

@@ -65,7 +65,8 @@ class MetricsVerticleTest {
                 Optional.empty(),
                 request -> false,
                 Optional.empty(),
-                groups -> Future.succeededFuture(List.of()), () -> Future.succeededFuture(Optional.empty()),
+                groups -> Future.succeededFuture(List.of()),
+                () -> Future.succeededFuture(Optional.empty()),
                 image -> Optional.empty())));
   }
 
@@ -299,7 +300,8 @@ class MetricsVerticleTest {
                 Optional.empty(),
                 request -> false,
                 Optional.of(request -> request.response().end("page")),
-                groups -> Future.succeededFuture(List.of()), () -> Future.succeededFuture(Optional.empty()),
+                groups -> Future.succeededFuture(List.of()),
+                () -> Future.succeededFuture(Optional.empty()),
                 image -> Optional.empty())));
     for (String path : List.of("/health", "/health/", "/healthz", "/health/x", "/metrics/")) {
       for (MetricsVerticle server : List.of(verticle, withPage)) {

@@ -3,10 +3,6 @@ package io.gofka.node.metrics;
 import static io.gofka.docs.MarkdownTable.code;
 import static io.gofka.docs.MarkdownTable.prose;
 
-import io.gofka.tools.connect.SinkLags;
-import io.gofka.tools.connect.Overview;
-import io.gofka.tools.connect.Connector;
-import io.gofka.tools.connect.Worker;
 import io.gofka.broker.network.LatencyAmounts;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
@@ -29,6 +25,10 @@ import io.gofka.platform.disk.watch.DiskStates;
 import io.gofka.platform.quota.MeasureQuotas;
 import io.gofka.platform.quota.QuotaKind;
 import io.gofka.protocol.message.TopicRecord;
+import io.gofka.tools.connect.Connector;
+import io.gofka.tools.connect.Overview;
+import io.gofka.tools.connect.SinkLags;
+import io.gofka.tools.connect.Worker;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +82,8 @@ class MonitoringPageTest {
                 + LagMetricsTest.EXAMPLE
                 + ShareMetricsTest.EXAMPLE.text()
                 + MirrorMetricsTest.EXAMPLE
-                + connect() + TierMetricsTest.EXAMPLE
+                + connect()
+                + TierMetricsTest.EXAMPLE
                 + QuotaMetrics.text(quotas)
                 + PushedMetrics.text(new ListPushed.Pushed(List.of(), 1, 1, 1)))
             .lines()
@@ -109,13 +110,14 @@ class MonitoringPageTest {
   }
 
   private static String connect() {
-var worker = new Worker("http://w", Worker.Condition.HEALTHY, "", "", "");
-var instance = new Connector.Instance(Optional.empty(), "RUNNING", "", Optional.empty());
-var connector = new Connector("c", "sink", new TreeMap<>(), instance, List.of());
-return ConnectMetrics.text(new Overview(List.of(worker), List.of(connector), Optional.empty(), SinkLags.unknown("")));
-}
+    var worker = new Worker("http://w", Worker.Condition.HEALTHY, "", "", "");
+    var instance = new Connector.Instance(Optional.empty(), "RUNNING", "", Optional.empty());
+    var connector = new Connector("c", "sink", new TreeMap<>(), instance, List.of());
+    return ConnectMetrics.text(
+        new Overview(List.of(worker), List.of(connector), Optional.empty(), SinkLags.unknown("")));
+  }
 
-private static String validation() {
+  private static String validation() {
     TopicRecord topic = new TopicRecord().topicId(new UUID(1, 1)).name("t");
     return ValidationMetrics.text(
         Map.of(topic.topicId(), ValidationCounts.OfTopic.NOTHING),

@@ -26,7 +26,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The page Connectors with a real worker, Debezium and PostgreSQL, through an outage of the database. */
+/**
+ * The page Connectors with a real worker, Debezium and PostgreSQL, through an outage of the
+ * database.
+ */
 @InLongRuns
 @Needs(Need.POSTGRESQL)
 class ConnectorsPageIT {
@@ -94,7 +97,8 @@ class ConnectorsPageIT {
         BROWSER.click(Kind.BUTTON, "Restart failed tasks");
         BROWSER.see("shop is running.");
         process.await("the last row arrives", () -> ids(reader).contains(400));
-        assertEquals(IntStream.rangeClosed(1, 400).boxed().collect(Collectors.toSet()), ids(reader));
+        assertEquals(
+            IntStream.rangeClosed(1, 400).boxed().collect(Collectors.toSet()), ids(reader));
         BROWSER.click(Kind.LINK, TOPIC);
         BROWSER.see("shop writes");
       }
@@ -135,7 +139,8 @@ class ConnectorsPageIT {
   }
 
   private static void insert(PostgresServer database, int first, int last) {
-    database.sql(DATABASE, "insert into orders select generate_series(%s, %s)".formatted(first, last));
+    database.sql(
+        DATABASE, "insert into orders select generate_series(%s, %s)".formatted(first, last));
   }
 
   /** After a restart, a row may come twice. */

@@ -2,12 +2,12 @@ package io.gofka.system.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.tools.connect.MockWorker;
 import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.Amount;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.browser.PageCrawl.Names;
 import io.gofka.system.process.Ports;
+import io.gofka.tools.connect.MockWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,16 +42,26 @@ class EveryPageIT {
 
   private static SecuredNode node;
   private static Crowd crowd;
-private static MockWorker worker;
+  private static MockWorker worker;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     String address = "127.0.0.1:" + Ports.free();
     String connector = "connector".repeat(20);
-worker = new MockWorker().with("source", MockWorker.SOURCE, "topic", Crowd.LONGEST_TOPIC)
-.with(connector, MockWorker.SINK, "topics", Crowd.LONGEST_TOPIC, "pin", "4711", connector, connector)
-.fail(connector, "a.Refused: <b>" + "cause ".repeat(200) + "\n\tat " + connector);
-node = new SecuredNode(folder, SETTINGS.formatted(Crowd.USER, address, worker.url()));
+    worker =
+        new MockWorker()
+            .with("source", MockWorker.SOURCE, "topic", Crowd.LONGEST_TOPIC)
+            .with(
+                connector,
+                MockWorker.SINK,
+                "topics",
+                Crowd.LONGEST_TOPIC,
+                "pin",
+                "4711",
+                connector,
+                connector)
+            .fail(connector, "a.Refused: <b>" + "cause ".repeat(200) + "\n\tat " + connector);
+    node = new SecuredNode(folder, SETTINGS.formatted(Crowd.USER, address, worker.url()));
     String login =
         "org.apache.kafka.common.security.plain.PlainLoginModule required"
             + " username=admin password=adminadmin;";
@@ -89,7 +99,7 @@ node = new SecuredNode(folder, SETTINGS.formatted(Crowd.USER, address, worker.ur
       crowd.close();
     }
     node.close();
-worker.close();
+    worker.close();
   }
 
   @Test

@@ -187,8 +187,10 @@ final class PageCrawl {
     if (page.equals("/schemas") && address.contains("subject=")) {
       return address.contains("from=") ? "a difference" : "a subject";
     }
-    if (page.equals("/connectors") && address.contains("connector=")) { return "a connector"; }
-return address.contains("table=1") ? page + " as a table" : page;
+    if (page.equals("/connectors") && address.contains("connector=")) {
+      return "a connector";
+    }
+    return address.contains("table=1") ? page + " as a table" : page;
   }
 
   private static String withoutNumbers(String text) {

@@ -289,7 +289,8 @@ class PrometheusIT {
     Pattern.compile("\\b((gofka|jvm|process)_\\w+?)(_bucket|_sum)?\\b")
         .matcher(Files.readString(RULES))
         .results()
-        .filter(name -> !name.group().startsWith(OF_CONNECT)).filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().startsWith(OF_BACKUP))
+        .filter(name -> !name.group().startsWith(OF_CONNECT))
+        .filter(name -> !name.group().startsWith(OF_BUCKET) && !name.group().startsWith(OF_BACKUP))
         .forEach(name -> assertTrue(all.contains("# TYPE " + name.group(1) + " "), name.group()));
     assertEquals(List.of(0.0), scraped("gofka_partitions_offline"));
     assertEquals(List.of(1.0), scraped("gofka_group_members{group=\"billing\"}"));

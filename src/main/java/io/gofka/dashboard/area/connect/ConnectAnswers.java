@@ -14,11 +14,11 @@ import java.util.Optional;
 
 /** The answers of the calls about connectors. */
 final class ConnectAnswers {
-  private static final String HEADLINE =
+  static final String HEADLINE =
       "Whether data flows: level, said, rest, and the connector that it is about.";
-  private static final String ROW =
+  static final String ROW =
       "name, type, plugin, level, state, why, tasks, runningTasks, lag and deadLetters.";
-  private static final String HERE = "The topics among these that this cluster has.";
+  static final String HERE = "The topics among these that this cluster has.";
 
   private ConnectAnswers() {}
 

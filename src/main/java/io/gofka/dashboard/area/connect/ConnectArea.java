@@ -68,7 +68,8 @@ public final class ConnectArea implements Area {
             Access.FIGURES,
             Permission.DESCRIBE_ALL,
             "The connectors of Kafka Connect, " + ConnectQuestions.PAGE_ROWS + " at a time.",
-            List.of(optional("q", TEXT, "A part of their names."), optional("page", WHOLE, "From 1.")),
+            List.of(
+                optional("q", TEXT, "A part of their names."), optional("page", WHOLE, "From 1.")),
             ConnectAnswers.Page.class,
             questions::list),
         new Call(
@@ -172,7 +173,9 @@ public final class ConnectArea implements Area {
             "DELETE " + ONE,
             "Deletes a connector. Its topics and offsets stay.",
             asked ->
-                connectors().delete(name(asked)).map("Connector '" + name(asked) + "' is deleted.")));
+                connectors()
+                    .delete(name(asked))
+                    .map("Connector '" + name(asked) + "' is deleted.")));
   }
 
   private Call asking(Target target, String summary) {
@@ -199,7 +202,8 @@ public final class ConnectArea implements Area {
         summary,
         Stream.concat(Stream.of(CONNECTOR), Stream.of(fields)).toList(),
         Done.class,
-        asked -> action.apply(asked).andThen(ended -> context.connect().onChanged()).map(Done::new));
+        asked ->
+            action.apply(asked).andThen(ended -> context.connect().onChanged()).map(Done::new));
   }
 
   private Future<String> save(SettingsChange change) {

@@ -64,7 +64,8 @@ public final class ConnectShell {
 
   private Future<Overview> overview() {
     if (reading == null || reading.isComplete()) {
-      reading = connectors().overview().andThen(read -> latest = Optional.ofNullable(read.result()));
+      reading =
+          connectors().overview().andThen(read -> latest = Optional.ofNullable(read.result()));
     }
     return reading;
   }

@@ -3,6 +3,7 @@ package io.gofka.tools.clusterfile.apply;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ErrorCode;
 import io.gofka.schema.RegistryException;
+import io.gofka.tools.connect.ConnectException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ final class Answers {
   static void catchRefusal(Runnable calls, Consumer<RuntimeException> onRefused) {
     try {
       calls.run();
-    } catch (GofkaException | RegistryException failure) {
+    } catch (GofkaException | RegistryException | ConnectException failure) {
       if (!isRefusal(failure)) {
         throw failure;
       }
@@ -42,6 +43,9 @@ final class Answers {
   }
 
   private static boolean isRefusal(RuntimeException failure) {
+    if (failure instanceof ConnectException ofConnect) {
+      return !ofConnect.isOfWorkers();
+    }
     if (failure instanceof RegistryException refusal) {
       return !refusal.isTemporary() && refusal.status() != RegistryException.NOT_LOGGED_IN;
     }

@@ -17,6 +17,8 @@ import io.gofka.tools.clusterfile.plan.EarlierStarts;
 import io.gofka.tools.clusterfile.plan.NewDeclarations;
 import io.gofka.tools.clusterfile.plan.PlanRules;
 import io.gofka.tools.clusterfile.plan.Planner;
+import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.SettingsChange;
 import io.gofka.tools.loss.LossCheck;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ public final class Applier {
   private final Supplier<Optional<Registry>> registry;
   private final ClusterFile file;
   private Optional<String> warning = Optional.empty();
+  private Optional<Connectors> connect = Optional.empty();
   private boolean keepsRecords;
   private List<Change> skipped = List.of();
 
@@ -55,7 +58,13 @@ public final class Applier {
     private final List<Change> changes;
     private final Map<String, String> passwords;
 
-    private Checked(List<Change> changes, Map<String, String> passwords) {
+    private final Map<String, SettingsChange> connectors;
+
+    private Checked(
+        List<Change> changes,
+        Map<String, String> passwords,
+        Map<String, SettingsChange> connectors) {
+      this.connectors = connectors;
       this.changes = changes;
       this.passwords = passwords;
     }
@@ -70,9 +79,14 @@ public final class Applier {
     this.file = file;
   }
 
+  /** Without workers, the connectors of a file are unknown. */
+  public void useWorkers(Connectors workers) {
+    connect = Optional.of(workers);
+  }
+
   /** What the cluster has of the resources that the file names or owns. */
   public ClusterState state() {
-    return new StateReader(tools, registry, file).readWithoutDependents();
+    return new StateReader(tools, registry, connect, file).readWithoutDependents();
   }
 
   /** Lets all further plans leave out the changes of topics that have a risk. */
@@ -87,7 +101,7 @@ public final class Applier {
 
   public ChangePlan plan(PlanRules rules) {
     ChangePlan all =
-        Planner.plan(file, new StateReader(tools, registry, file).readForPlan(), rules);
+        Planner.plan(file, new StateReader(tools, registry, connect, file).readForPlan(), rules);
     Predicate<Change> isSkipped =
         it -> keepsRecords && it.kind() == Kind.TOPICS && !it.risks().isEmpty();
     skipped = all.changes().stream().filter(isSkipped).toList();
@@ -108,7 +122,7 @@ public final class Applier {
    * @throws ClusterFileException with all gaps and conflicts, and all changes that would be refused
    */
   public Checked check(ChangePlan plan, UnaryOperator<String> references) {
-    PlanChecks checks = new PlanChecks(tools, this::requireRegistry, references);
+    PlanChecks checks = new PlanChecks(tools, this::requireRegistry, connect, references);
     plan.changes().forEach(checks::check);
     List<Problem> problems = new ArrayList<>(plan.conflicts());
     plan.gaps().forEach(gap -> problems.add(new Problem(Problem.NO_LINE, gap.message())));
@@ -116,7 +130,7 @@ public final class Applier {
     if (!problems.isEmpty()) {
       throw new ClusterFileException(file.name(), problems);
     }
-    return new Checked(plan.changes(), checks.passwords());
+    return new Checked(plan.changes(), checks.passwords(), checks.connectors());
   }
 
   private Registry requireRegistry() {
@@ -139,7 +153,12 @@ public final class Applier {
   /** Stops at the first failure. */
   public void apply(Checked checked, Consumer<Change> onDone) {
     new Operations(
-            tools, this::requireRegistry, checked.passwords, text -> warning = Optional.of(text))
+            tools,
+            this::requireRegistry,
+            checked.passwords,
+            connect,
+            checked.connectors,
+            text -> warning = Optional.of(text))
         .perform(checked.changes, onDone);
   }
 
@@ -186,7 +205,9 @@ public final class Applier {
       earlier.note(declarations.settled());
       ChangePlan plan = Planner.plan(declarations.file(), state, PlanRules.NO_DELETIONS);
       List<Change> safe = plan.changes().stream().filter(it -> it.risks().isEmpty()).toList();
-      Checked checked = check(new ChangePlan(safe, List.of(), List.of(), plan.gaps()), references);
+      // A start leaves connectors out, so it needn't know them.
+      var gaps = plan.gaps().stream().filter(gap -> gap.kind() != Kind.CONNECTORS).toList();
+      Checked checked = check(new ChangePlan(safe, List.of(), List.of(), gaps), references);
       // What another broker has applied since the state was read seems removed, for one round.
       boolean isConfirmed = declarations.leftOut().equals(leftOut);
       leftOut = declarations.leftOut();

@@ -21,6 +21,9 @@ import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.RegistrySettings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
+import io.gofka.tools.connect.ConnectException;
+import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.SettingsChange;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -40,13 +43,19 @@ final class Operations {
   private final Tools tools;
   private final Supplier<Registry> registry;
   private final Map<String, String> passwords;
+  private final Optional<Connectors> connect;
+  private final Map<String, SettingsChange> connectors;
   private final Consumer<String> onWarning;
 
   Operations(
       Tools tools,
       Supplier<Registry> registry,
       Map<String, String> passwords,
+      Optional<Connectors> connect,
+      Map<String, SettingsChange> connectors,
       Consumer<String> onWarning) {
+    this.connect = connect;
+    this.connectors = connectors;
     this.tools = tools;
     this.registry = registry;
     this.passwords = passwords;
@@ -78,6 +87,7 @@ final class Operations {
         case ACLS -> acls(batch);
         case USER_GROUPS -> userGroups(batch);
         case SCHEMAS -> schemas(first.name(), first.operation());
+        case CONNECTORS -> connector(first);
         case TOPICS, GROUPS -> topicOrGroup(first);
         case USERS, QUOTAS -> userOrQuota(first.name(), first.operation());
       }
@@ -118,6 +128,24 @@ final class Operations {
         members.addAll(users.next());
       }
       await(adds ? tools.userGroups().add(members) : tools.userGroups().remove(members));
+    }
+  }
+
+  private void connector(Change change) {
+    Connectors workers = connect.orElseThrow();
+    if (change.operation() instanceof Operation.PutConnector) {
+      List<String> errors = await(workers.save(connectors.get(change.name()))).errors();
+      if (!errors.isEmpty()) {
+        throw new GofkaException.Refused(change.resource() + ": " + String.join(" ", errors), null);
+      }
+      return;
+    }
+    try {
+      await(workers.delete(change.name()));
+    } catch (ConnectException failure) {
+      if (failure.kind() != ConnectException.Kind.NOT_FOUND) {
+        throw failure;
+      }
     }
   }
 

@@ -11,11 +11,14 @@ import io.gofka.tools.clusterfile.Problem;
 import io.gofka.tools.clusterfile.Settings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
+import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.SettingsChange;
 import io.gofka.tools.loss.ProtectedTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -28,10 +31,17 @@ final class PlanChecks {
   private final UnaryOperator<String> references;
   private final List<Problem> problems = new ArrayList<>();
   private final Map<String, String> passwords = new HashMap<>();
+  private final Optional<Connectors> connect;
+  private final Map<String, SettingsChange> connectors = new HashMap<>();
   private SchemaChecks schemas;
   private ProtectionRule protection;
 
-  PlanChecks(Tools tools, Supplier<Registry> registry, UnaryOperator<String> references) {
+  PlanChecks(
+      Tools tools,
+      Supplier<Registry> registry,
+      Optional<Connectors> connect,
+      UnaryOperator<String> references) {
+    this.connect = connect;
     this.tools = tools;
     this.registry = registry;
     this.references = references;
@@ -44,6 +54,11 @@ final class PlanChecks {
   /** By user. */
   Map<String, String> passwords() {
     return passwords;
+  }
+
+  /** With their secrets, by connector. */
+  Map<String, SettingsChange> connectors() {
+    return connectors;
   }
 
   void check(Change change) {
@@ -69,7 +84,10 @@ final class PlanChecks {
           change.resource() + ": ",
           () -> await(tools.quotas().validate(alter.set())));
     } else if (operation instanceof Operation.SetPassword set) {
-      readPassword(change, set.user().passwordReference());
+      readSecret(change, "the password", set.user().passwordReference())
+          .ifPresent(password -> passwords.put(change.name(), password));
+    } else if (operation instanceof Operation.PutConnector put) {
+      ask(change, () -> checkConnector(change, put));
     } else if (operation instanceof Operation.SetConfig config) {
       schemas().onConfigured(config.subject());
     } else if (operation instanceof Operation.RegisterSchema register) {
@@ -120,19 +138,34 @@ final class PlanChecks {
         question, reason -> problems.add(new Problem(declared.lineFor(reason), prefix + reason)));
   }
 
-  private void readPassword(Change change, String reference) {
+  private void checkConnector(Change change, Operation.PutConnector put) {
+    Map<String, String> set = new HashMap<>(put.set());
+    put.references()
+        .forEach(
+            (name, reference) ->
+                readSecret(change, name, reference).ifPresent(secret -> set.put(name, secret)));
+    if (set.keySet().containsAll(put.references().keySet())) {
+      var settings = new SettingsChange(change.name(), put.isNew(), set, put.removed());
+      connectors.put(change.name(), settings);
+      for (String error : await(connect.orElseThrow().check(settings)).errors()) {
+        problems.add(new Problem(put.declared().lineFor(error), change.resource() + ": " + error));
+      }
+    }
+  }
+
+  private Optional<String> readSecret(Change change, String what, String reference) {
     String reason = "it is empty";
     try {
-      String password = references.apply(reference);
-      if (!password.isEmpty()) {
-        passwords.put(change.name(), password);
-        return;
+      String secret = references.apply(reference);
+      if (!secret.isEmpty()) {
+        return Optional.of(secret);
       }
     } catch (IllegalArgumentException unresolved) {
       reason = unresolved.getMessage();
     }
     problems.add(
         new Problem(
-            change.line(), "the password of " + change.resource() + " can't be used: " + reason));
+            change.line(), what + " of " + change.resource() + " can't be used: " + reason));
+    return Optional.empty();
   }
 }

@@ -24,6 +24,7 @@ import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.ClusterState.Gap;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
+import io.gofka.tools.connect.Connectors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ final class StateReader {
 
   private final Tools tools;
   private final Supplier<Optional<Registry>> registry;
+  private final Optional<Connectors> connect;
   private final ClusterFile file;
   private final List<Gap> gaps = new ArrayList<>();
   private final SortedMap<String, ClusterState.Topic> topics = new TreeMap<>();
@@ -54,10 +56,16 @@ final class StateReader {
   private final SortedMap<String, String> registrySettings = new TreeMap<>();
   private final SortedMap<String, ClusterState.Subject> subjects = new TreeMap<>();
   private Optional<SortedMap<String, List<String>>> userGroups = Optional.empty();
+  private final SortedMap<String, SortedMap<String, String>> connectors = new TreeMap<>();
   private Optional<List<Acl>> acls = Optional.empty();
   private Optional<String> aclsRefused = Optional.empty();
 
-  StateReader(Tools tools, Supplier<Optional<Registry>> registry, ClusterFile file) {
+  StateReader(
+      Tools tools,
+      Supplier<Optional<Registry>> registry,
+      Optional<Connectors> connect,
+      ClusterFile file) {
+    this.connect = connect;
     this.tools = tools;
     this.registry = registry;
     this.file = file;
@@ -94,6 +102,7 @@ final class StateReader {
         Kind.QUOTAS,
         () -> await(tools.quotas().list()).forEach(it -> quotas.put(Quota.text(it.entity()), it)));
     readKind(Kind.SCHEMAS, this::readSchemas);
+    readKind(Kind.CONNECTORS, this::readConnectors);
     DependentsReader dependents = new DependentsReader(tools, file);
     if (forPlan) {
       dependents.readForTopics(topics.keySet());
@@ -110,6 +119,7 @@ final class StateReader {
         quotas,
         registrySettings,
         subjects,
+        connectors,
         dependents.found(),
         gaps);
   }
@@ -126,6 +136,18 @@ final class StateReader {
 
   private void gap(Kind kind, String name, String reason) {
     gaps.add(new Gap(kind, Optional.of(name), reason));
+  }
+
+  private void readConnectors() {
+    if (connect.isPresent()) {
+      connectors.putAll(await(connect.get().settings()));
+    } else {
+      gaps.add(
+          new Gap(
+              Kind.CONNECTORS,
+              Optional.empty(),
+              "no worker of Kafka Connect is named; give --connect"));
+    }
   }
 
   private void readAcls() {

@@ -94,7 +94,7 @@ final class AccessSections {
     return users;
   }
 
-  private static String reference(String text) {
+  static String reference(String text) {
     Matcher reference = REFERENCE.matcher(text);
     if (!reference.matches() || WITH_DEFAULT.matcher(text).matches()) {
       throw new IllegalArgumentException(

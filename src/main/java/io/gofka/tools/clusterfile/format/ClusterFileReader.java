@@ -94,7 +94,8 @@ public final class ClusterFileReader {
         AccessSections.acls(sections.items("acls")),
         AccessSections.quotas(sections.items("quotas")),
         sections.get("registry").map(SchemaSections::registry).orElse(Settings.NONE),
-        SchemaSections.subjects(sections.map("schemas"), file));
+        SchemaSections.subjects(sections.map("schemas"), file),
+        ConnectorSection.read(sections.map("connectors")));
   }
 
   private static Ownership owns(YamlValue section) {

@@ -62,6 +62,7 @@ public final class ClusterFileWriter {
     put(json, "quotas", all(file.quotas().values(), ClusterFileWriter::quota));
     put(json, "registry", withSettings(file.registry()));
     put(json, "schemas", each(file.schemas(), ClusterFileWriter::subject));
+    put(json, "connectors", each(file.connectors(), ClusterFileWriter::connector));
     JsonObject owns = new JsonObject();
     for (Kind kind : Kind.values()) {
       put(owns, kind.section(), new JsonArray(file.owns().of(kind)));
@@ -89,6 +90,15 @@ public final class ClusterFileWriter {
     topic.partitions().ifPresent(count -> json.put("partitions", count));
     topic.replicas().ifPresent(count -> json.put("replicas", count));
     return put(json, SETTINGS, values(topic.settings()));
+  }
+
+  /** Without units, which Connect doesn't read. */
+  private static JsonObject connector(ClusterFile.Connector connector) {
+    JsonObject settings = new JsonObject();
+    connector.settings().values().forEach((name, value) -> settings.put(name, typed(value)));
+    JsonObject secrets = new JsonObject();
+    connector.secrets().forEach((name, reference) -> secrets.put(name, reference));
+    return put(JsonObject.of(SETTINGS, settings), ConnectorSection.SECRETS, secrets);
   }
 
   private static JsonObject withSettings(Settings settings) {

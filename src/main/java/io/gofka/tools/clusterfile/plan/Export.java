@@ -16,6 +16,8 @@ import io.gofka.tools.clusterfile.ManagedElsewhere;
 import io.gofka.tools.clusterfile.Ownership;
 import io.gofka.tools.clusterfile.RegistrySettings;
 import io.gofka.tools.clusterfile.Settings;
+import io.gofka.tools.connect.Connector;
+import io.gofka.tools.connect.ConnectorSecrets;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +74,8 @@ public final class Export {
             state.quotas(),
             (name, quota) -> new Limits(quota.entity(), Settings.of(AccessPlanner.limits(quota)))),
         selection.prefixes(Kind.SCHEMAS).contains("") ? registry(state.registry()) : Settings.NONE,
-        schemas);
+        schemas,
+        export.select(Kind.CONNECTORS, state.connectors(), export::connector));
   }
 
   private <S, F> SortedMap<String, F> select(
@@ -94,18 +97,36 @@ public final class Export {
         OptionalInt.of(topic.partitions()), OptionalInt.of(topic.replicas()), Settings.of(own));
   }
 
-  /** Users such as {@code a-b} and {@code a_b} must not share a variable. */
   private ClusterFile.User user(String name, Map<Scram, Integer> credentials) {
-    String base = "PASSWORD_" + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    return new ClusterFile.User(
+        NO_LINE,
+        reference("PASSWORD_" + name),
+        credentials.keySet(),
+        Collections.min(credentials.values()));
+  }
+
+  private ClusterFile.Connector connector(String name, SortedMap<String, String> shown) {
+    Map<String, String> settings = new TreeMap<>();
+    SortedMap<String, String> secrets = new TreeMap<>();
+    shown.forEach(
+        (setting, value) -> {
+          if (ConnectorSecrets.isMasked(value)) {
+            secrets.put(setting, reference("CONNECTOR_" + name + "_" + setting));
+          } else if (!setting.equals(Connector.NAME)) {
+            settings.put(setting, value);
+          }
+        });
+    return new ClusterFile.Connector(Settings.of(settings), secrets);
+  }
+
+  /** Names such as {@code a-b} and {@code a_b} must not share a variable. */
+  private String reference(String name) {
+    String base = name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     String variable = base;
     for (int count = 2; !variables.add(variable); count++) {
       variable = base + "_" + count;
     }
-    return new ClusterFile.User(
-        NO_LINE,
-        "${env:" + variable + "}",
-        credentials.keySet(),
-        Collections.min(credentials.values()));
+    return "${env:" + variable + "}";
   }
 
   /** The text stays as the registry has it, because the schema's GUID is a hash of the text. */

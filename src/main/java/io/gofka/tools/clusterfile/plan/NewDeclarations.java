@@ -56,7 +56,17 @@ public final class NewDeclarations {
                 file.registry(),
                 state.registry(),
                 (name, value) -> Declaration.subjectSetting("", name, value)),
-            each(file.schemas(), this::subject));
+            each(file.schemas(), this::subject),
+            new TreeMap<>());
+    file.connectors()
+        .forEach(
+            (name, wanted) ->
+                leftOut.add(
+                    new Problem(
+                        wanted.settings().line(),
+                        "connector "
+                            + name
+                            + " is left to 'gofka apply': a start calls no worker")));
   }
 
   /** The file without what is left out. */

@@ -79,4 +79,17 @@ public sealed interface Operation {
 
   /** Softly, too. */
   record DeleteSubject() implements Operation {}
+
+  /**
+   * @param references to the values of further settings, which are secret
+   */
+  record PutConnector(
+      boolean isNew,
+      Map<String, String> set,
+      Map<String, String> references,
+      Set<String> removed,
+      Settings declared)
+      implements Operation {}
+
+  record DeleteConnector() implements Operation {}
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
  * What a plan may do besides adding and altering.
  *
  * @param deletes whether it removes what the file owns and doesn't have
- * @param setsAllPasswords whether users that exist get their password again
+ * @param setsAllPasswords whether users and connectors that exist get their secrets again
  * @param login the user who applies the plan, whom it never deletes
  */
 public record PlanRules(boolean deletes, boolean setsAllPasswords, Optional<String> login) {

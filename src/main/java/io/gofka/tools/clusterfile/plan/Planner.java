@@ -34,10 +34,14 @@ public final class Planner {
     this.steps = steps;
   }
 
-  /** Schemas come before the topics that validate records by them, and access comes last. */
+  /**
+   * Schemas come before the topics that validate records by them, then access, and connectors last.
+   */
   public static ChangePlan plan(ClusterFile file, ClusterState state, PlanRules rules) {
     Steps steps = new Steps(rules.deletes());
     Unwanted unwanted = new Unwanted(file, state);
+    ConnectorPlanner connectors = new ConnectorPlanner(file, state, rules, steps);
+    connectors.planDeletions();
     if (file.concerns(Kind.SCHEMAS) && state.knows(Kind.SCHEMAS)) {
       new SchemaPlanner(file, state, steps).plan(unwanted);
     }
@@ -45,6 +49,7 @@ public final class Planner {
     planner.topics(unwanted);
     planner.groups();
     new AccessPlanner(file, state, rules, steps).plan();
+    connectors.planChanges();
     return steps.plan(state.gaps());
   }
 

@@ -213,6 +213,8 @@ class FileFormatTest {
   @ValueSource(
       strings = {
         "topic: {}",
+        "connectors: {a: {}}",
+        "connectors: {a: {settings: {connector.class: S}, secrets: {pin: plain}}}",
         "topics: {a: {partitions: 0}}",
         "topics: {a b: {}}",
         "users: {a: {password: plain}}",

@@ -55,6 +55,7 @@ class PlannerTest {
           new TreeMap<>(),
           new TreeMap<>(),
           new TreeMap<>(),
+          new TreeMap<>(),
           ClusterState.Dependents.empty(),
           new ArrayList<>());
 

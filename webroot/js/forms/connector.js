@@ -183,6 +183,7 @@ export function open({ connector }) {
       const usual = isNew
         ? 'The plugin checks the settings first. An empty field has its default.'
         : 'The connector restarts with the new settings. A secret stays unless you type another.';
+      const verdict = hasTried ? 'The last check found no error. ' : '';
       return {
         go: isNew ? 'Create it' : 'Save settings',
         waits: isChecking,
@@ -191,11 +192,7 @@ export function open({ connector }) {
           (wrong.length
             ? `The plugin refuses ${plural(wrong.length, 'setting')}. See ${wrong.map(each => each.name).join(', ')}.`
             : ''),
-        text: isChecking
-          ? 'The plugin is checking the settings.'
-          : hasTried
-            ? `The last check found no error. ${usual}`
-            : usual,
+        text: isChecking ? 'The plugin is checking the settings.' : verdict + usual,
       };
     },
     async send() {

@@ -17,8 +17,10 @@ const ROWS_WITHOUT_FILTER = 10;
 const conditions = { HEALTHY: ['ok', 'healthy'], OLDER: ['info', 'answers'], UNAVAILABLE: ['bad', 'not available'] };
 const levelsOfStates = { RUNNING: 'ok', FAILED: 'bad', PAUSED: 'info', STOPPED: 'info' };
 
-const lagOf = ({ type, lag }) =>
-  type !== 'sink' ? '–' : !lag ? 'unknown' : lag.records ? span(lag.ms / 1000) : 'none';
+function lagOf({ type, lag }) {
+  if (!lag) return type === 'sink' ? 'unknown' : '–';
+  return lag.records ? span(lag.ms / 1000) : 'none';
+}
 
 /** `more` follows the cause. */
 const headline = ({ level, said, rest }, more) =>
@@ -151,7 +153,7 @@ export function open(main, place) {
     const about = rows.find(row => row.name === told.connector);
     const more = told.connector
       ? html`<a class="help" href=${addressOfConnector(told.connector)}>Open it</a>
-          ${deadLettersLink(about, topicsHere)}`
+          ${topicsHere.includes(about?.deadLetters) ? html`· ${deadLettersLink(about, topicsHere)}` : nothing}`
       : nothing;
     const pageLink = (number, text) =>
       html`<a class="btn tiny" href=${withQuery('/connectors', { ...query, page: number })}>${text}</a>`;
@@ -209,12 +211,16 @@ export function open(main, place) {
       </button>`;
     const topicLink = topic =>
       html`<p>${topicsHere.includes(topic) ? html`<a href=${addressOf(topic)}>${topic}</a>` : topic}</p>`;
+    const topicLinks = topics?.length ? topics.map(topicLink) : 'none so far';
     const isHeld = own === 'PAUSED' || own === 'STOPPED';
+    const toggle = isHeld
+      ? button('Resume connector', 'connector.resume')
+      : button('Pause connector', 'connector.pause');
     return html`<section class="hero">
         ${headline(told, deadLettersLink(row, topicsHere))}
         <div class="bar actions">
           <a class="btn" href=${withQuery('#connector', { connector })}>Change settings</a>
-          ${row.state === 'failed' ? button('Restart failed tasks', 'connector.restart', {}, 'main') : isHeld ? button('Resume', 'connector.resume', {}, 'main') : button('Pause connector', 'connector.pause')}
+          ${row.state === 'failed' ? button('Restart failed tasks', 'connector.restart', {}, 'main') : toggle}
         </div>
       </section>
       ${refusal ? note('bad', ...sentences(refusal)) : nothing}
@@ -239,7 +245,7 @@ export function open(main, place) {
                 <dt>Plugin</dt>
                 <dd>${row.plugin}, ${row.type}</dd>
                 <dt>Topics</dt>
-                <dd>${!topics ? 'unknown' : topics.length ? topics.map(topicLink) : 'none so far'}</dd>
+                <dd>${topics ? topicLinks : 'unknown'}</dd>
                 ${
                   row.type === 'sink'
                     ? html`<dt>Lag</dt>
@@ -256,7 +262,7 @@ export function open(main, place) {
                 }
               </dl>
               <div class="bar">
-                ${row.state !== 'failed' ? nothing : isHeld ? button('Resume', 'connector.resume') : button('Pause connector', 'connector.pause')}
+                ${row.state === 'failed' ? toggle : nothing}
                 ${own === 'STOPPED' ? nothing : [button('Restart all', 'connector.restart', { all: true }), button('Stop', 'connector.stop')]}
                 <a class="btn" href=${withQuery('#connector-removal', { connector })}>Delete</a>
               </div>

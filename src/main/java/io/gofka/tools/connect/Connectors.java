@@ -170,7 +170,7 @@ public final class Connectors {
   public static String restarted(String name, List<Instance> instances) {
     return instances.isEmpty()
         ? "Nothing of connector '" + name + "' has failed, so nothing was restarted."
-        : "Restarted of connector '%s': %s."
+        : "Connector '%s': restarted %s."
             .formatted(name, Words.list(instances.stream().map(Instance::title).toList()));
   }
 

@@ -83,7 +83,7 @@ class ConnectorsCommandTest {
       assertHas(run(line), "0 ", "(hidden)");
       assertFalse(run(line).replace(urls.substring(7), "").contains("4711"), line);
     }
-    assertHas(run("restart shop"), "0 Restarted of connector 'shop': task 0.");
+    assertHas(run("restart shop"), "0 Connector 'shop': restarted task 0.");
     assertEquals(List.of("POST /connectors/shop/tasks/0/restart"), worker.changes());
     assertHas(run("--strict"), "0 All 2 connectors are running.");
     assertEquals(isOld, run("").contains("has version 2.8.2, which has no health check"));

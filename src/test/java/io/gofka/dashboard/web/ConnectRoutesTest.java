@@ -149,6 +149,20 @@ class ConnectRoutesTest {
     }
   }
 
+  @Test
+  void nodeWithoutWorkersSaysHowToNameThem() {
+    try (var node = new SecuredNode(folder, SecuredNode.LOCKED)) {
+      assertHas(node.as("admin", "GET", "/connectors", "").body(), "\"total\":0");
+      assertHas(node.as("admin", "GET", "/topics/t/connectors", "").body(), "\"connectors\":[]");
+      for (String route :
+          List.of("GET /connectors/a", "POST /connectors/a/check", "DELETE /connectors/a")) {
+        var answer = node.as("admin", route.split(" ")[0], route.split(" ")[1], "");
+        assertHas(answer.statusCode() + answer.body(), "409{", "visualizer.connect.url");
+      }
+      assertFalse(node.send("GET", "/metrics", "").body().contains("gofka_connect_"));
+    }
+  }
+
   private static void awaitMetric(SecuredNode node, String line) {
     Await.slowlyUntil(() -> line, () -> node.send("GET", "/metrics", "").body().contains(line));
   }

@@ -49,7 +49,7 @@ class ConnectorsIT {
     assertRuns("1 tasks.max: Invalid value many", "set", "to file", "tasks.max=many");
 
     Files.createDirectory(copy.getParent());
-    assertRuns("0 Restarted of connector 'to file': task 0.", "restart", "to file");
+    assertRuns("0 Connector 'to file': restarted task 0.", "restart", "to file");
     await("lag none", "describe", "to file");
     assertEquals(List.of("first"), Files.readAllLines(copy));
 

@@ -10,6 +10,7 @@ import { toast } from '../parts.js';
 import { rights } from '../rights.js';
 
 const CLASS = 'connector.class';
+const HIDDEN = '(hidden)';
 
 /** These have controls of their own. */
 const isOwn = name => name === 'name' || name === CLASS;
@@ -96,20 +97,34 @@ export function open({ connector }) {
       ? ''
       : 'The added settings can’t be read. Write lines such as tasks.max=2, or a JSON object of texts.';
     if (!isValid) return false;
+    const other = isNew ? undefined : settings.find(([name, value]) => name === 'name' && value && value !== connector);
+    failure = other ? `These settings are for ${other[1]}. Leave out the name to give them to ${connector}.` : '';
+    if (other) return false;
     settings.forEach(([name, value]) => draft.set(name, String(value)));
     box.value = '';
     return true;
   }
 
   const edit = name => event => {
-    draft.set(name, event.target.value);
+    draft.set(name, event.target.value || (before.get(name) === HIDDEN ? HIDDEN : ''));
     failure = '';
   };
 
+  /** An input would drop the line breaks of a pasted key. */
+  const keepLines = name => event => {
+    const text = event.clipboardData.getData('text');
+    if (!text.trim().includes('\n')) return;
+    event.preventDefault();
+    draft.set(name, text);
+    draw();
+  };
+
   function setting(each, id) {
-    const value = draft.get(each.name) ?? '';
+    const isKept = draft.get(each.name) === HIDDEN;
+    const value = isKept ? '' : (draft.get(each.name) ?? '');
     const errors = hasTried || value ? each.errors : [];
     const isMissing = each.errors.length && !errors.length;
+    const hint = each.byDefault ?? (isMissing ? 'required' : nothing);
     const control =
       before.get(each.name)?.includes('\n') || value.includes('\n')
         ? html`<textarea
@@ -124,11 +139,11 @@ export function open({ connector }) {
             autocomplete=${each.isSecret ? 'new-password' : 'off'}
             spellcheck="false"
             list=${each.choices.length ? `${id}-choices` : nothing}
-            placeholder=${each.byDefault ?? (isMissing ? 'required' : nothing)}
+            placeholder=${isKept ? 'hidden, and unchanged' : hint}
             aria-invalid=${errors.length > 0}
             aria-describedby=${id}
             .value=${value}
-            @focus=${event => each.isSecret && event.target.select()}
+            @paste=${keepLines(each.name)}
             @input=${edit(each.name)}
           />`;
     return html`<div class="setting">

@@ -58,6 +58,15 @@ public final class ConnectCheck {
     return findings.isEmpty() ? List.of(Finding.ok(Check.CONNECT, passed)) : findings;
   }
 
+  public static List<Finding> unanswered() {
+    return List.of(
+        Finding.failure(
+            Check.CONNECT,
+            Cause.CONNECT_WORKER_MISSING,
+            "The workers don't tell the states of the connectors in time.",
+            ABOUT_WORKERS));
+  }
+
   private static List<ConnectorRow> at(Level level, Overview overview) {
     return overview.rows().stream().filter(row -> row.level() == level).toList();
   }

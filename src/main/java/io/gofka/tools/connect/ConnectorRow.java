@@ -62,9 +62,11 @@ public record ConnectorRow(
         String state = lowerCase(each.state());
         return new Verdict(Level.WARN, state, Words.sentence(each.title() + " is " + state));
       }
-      // Connect keeps the state RUNNING for minutes after a worker has died.
-      if (workers.stream().anyMatch(it -> !it.isAvailable() && it.hasId(each.worker()))) {
-        String why = "%s is on the worker %s, which isn't available";
+      // Connect keeps the state RUNNING for minutes after a worker has died. A URL may name
+      // a worker differently than Connect does, so only a match with a good worker counts.
+      if (!workers.stream().allMatch(Worker::isAvailable)
+          && workers.stream().noneMatch(it -> it.isAvailable() && it.hasId(each.worker()))) {
+        String why = "a worker isn't available, and %s on %s may be affected";
         return new Verdict(
             Level.WARN, "unknown", Words.sentence(why.formatted(each.title(), each.worker())));
       }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +36,10 @@ public final class ConnectorSecrets {
               + "|[._]pass|(?:ssl|client|auth)\\.key|jaas\\.config|user\\.info|keyfile"
               + "|connection[._]?string)(?:[._](?:id|json|base64|value))?$");
 
-  /** The first group of each is a secret. The bounds keep a search linear in any text. */
+  /**
+   * The first group of each is a secret; the last finds a name with its value. The bounds keep a
+   * search linear.
+   */
   private static final List<Pattern> PARTS =
       List.of(
           Pattern.compile("(?s)(-----BEGIN [A-Z ]{0,20}PRIVATE KEY.*?(?:END [A-Z ]{0,40}-----|$))"),
@@ -45,10 +49,10 @@ public final class ConnectorSecrets {
           Pattern.compile(
               "(?i)(?:(?:"
                   + WORDS
-                  + "|[?&](?:sig|signature|key)) ?=|(?:"
+                  + "|(?<=[?&])(?:sig|signature|key)) ?=|(?:"
                   + WORDS
                   + ")\" ?:|(?:api-?key|-token|authorization):) ?"
-                  + "(\"[^\"\\n]*+\"|'[^'\\n]*+'|\\{[^}\\n]*+}|(?:Bearer |Basic )?[^\\s&;]++)"));
+                  + "(\"[^\"\\n]*+\"|'[^'\\n]*+'|\\{[^}\\n]*+}|(?:Bearer |Basic )?\\S{1,4000}+)"));
 
   /** The worker replaces it by a value, which it never tells. */
   private static final Pattern REFERENCE = Pattern.compile("[\"']?\\$\\{[\\w.-]+:[^}]*}[\"']?");
@@ -57,6 +61,11 @@ public final class ConnectorSecrets {
    * A shorter secret is hidden only as a whole word, or else the gaps in other words would tell it.
    */
   private static final int DISTINCT_LENGTH = 12;
+
+  private static final int MAX_NAME_CHARS = 200;
+
+  /** A part of a text that is secret. */
+  private record Span(int start, int end) {}
 
   private final Map<String, String> settings;
   private final Set<String> declared;
@@ -67,6 +76,24 @@ public final class ConnectorSecrets {
   ConnectorSecrets(Map<String, String> settings, Set<String> declared) {
     this.settings = settings;
     this.declared = declared;
+  }
+
+  /** For a plugin that doesn't tell its passwords. */
+  static ConnectorSecrets ofAll(Map<String, String> settings) {
+    Set<String> names = new HashSet<>(settings.keySet());
+    names.removeAll(Set.of(Connector.NAME, Connector.CLASS));
+    return new ConnectorSecrets(settings, names);
+  }
+
+  ConnectorSecrets including(Set<String> names) {
+    Set<String> all = new HashSet<>(declared);
+    all.addAll(names);
+    return new ConnectorSecrets(settings, all);
+  }
+
+  /** Whether the worker's messages about a setting can quote a value from a config provider. */
+  boolean hasReference(String name) {
+    return settings.getOrDefault(name, "").contains("${");
   }
 
   /** Whether a setting has a secret, as far as that can be told without its plugin. */
@@ -91,7 +118,7 @@ public final class ConnectorSecrets {
   }
 
   private String shown(String name, String value) {
-    return isWhollySecret(name, value) ? HIDDEN : withoutParts(value);
+    return isWhollySecret(name, value) ? HIDDEN : without(parts(value), value);
   }
 
   private boolean isWhollySecret(String name, String value) {
@@ -102,37 +129,46 @@ public final class ConnectorSecrets {
 
   /** A worker's message or trace without the secrets. */
   String hideIn(String text) {
-    String rest = text;
+    List<Span> spans = parts(text);
     for (String secret : values()) {
-      rest =
+      String quoted = Pattern.quote(secret);
+      String search =
           secret.length() >= DISTINCT_LENGTH
-              ? rest.replace(secret, HIDDEN)
-              : rest.replaceAll(
-                  "(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})", HIDDEN);
+              ? quoted
+              : "(?<!\\p{Alnum})" + quoted + "(?!\\p{Alnum})";
+      Pattern.compile(search)
+          .matcher(text)
+          .results()
+          .forEach(found -> spans.add(new Span(found.start(), found.end())));
     }
-    return withoutParts(rest);
+    for (String name : settings.keySet()) {
+      if (hasReference(name)) {
+        Pattern.compile("(?s)Invalid value (.{1,4000}?) for configuration " + Pattern.quote(name))
+            .matcher(text)
+            .results()
+            .forEach(found -> spans.add(new Span(found.start(1), found.end(1))));
+      }
+    }
+    return without(spans, text);
   }
 
-  /** In the forms in which a message may quote them; the longest first. */
-  private List<String> values() {
+  /** In the forms in which a message may quote them. */
+  private Set<String> values() {
     Set<String> values = new HashSet<>();
     settings.forEach(
         (name, value) -> {
           if (isWhollySecret(name, value)) {
             values.addAll(List.of(value, value.strip(), URLEncoder.encode(value, UTF_8)));
           }
-          for (Pattern part : PARTS) {
-            for (Matcher found = part.matcher(value); found.find(); ) {
-              String secret = found.group(1).replaceAll("^[\"'{]|[\"'}]$", "");
-              String password = secret.substring(secret.indexOf(':') + 1);
-              if (!REFERENCE.matcher(found.group(1)).find()) {
-                values.addAll(List.of(secret, password, decoded(password)));
-              }
-            }
+          for (Span span : parts(value)) {
+            String secret =
+                value.substring(span.start(), span.end()).replaceAll("^[\"'{]|[\"'}]$", "");
+            String password = secret.substring(secret.indexOf(':') + 1);
+            values.addAll(List.of(secret, password, decoded(password)));
           }
         });
     values.removeIf(String::isBlank);
-    return values.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
+    return values;
   }
 
   private static String decoded(String inUrl) {
@@ -143,20 +179,50 @@ public final class ConnectorSecrets {
     }
   }
 
-  private static String withoutParts(String text) {
-    String rest = text;
+  private static List<Span> parts(String text) {
+    List<Span> spans = new ArrayList<>();
     for (Pattern part : PARTS) {
-      StringBuilder shown = new StringBuilder();
+      Matcher found = part.matcher(text);
       int from = 0;
-      for (Matcher found = part.matcher(rest); found.find(); ) {
-        if (!endsWithReference(found.group(1))) {
-          shown.append(rest, from, found.start(1)).append(HIDDEN);
-          from = found.end(1);
+      while (found.find(from)) {
+        from = part.equals(PARTS.get(PARTS.size() - 1)) ? endOfValue(text, found) : found.end(1);
+        if (from > found.start(1) && !endsWithReference(text.substring(found.start(1), from))) {
+          spans.add(new Span(found.start(1), from));
         }
       }
-      rest = shown.append(rest, from, rest.length()).toString();
     }
-    return rest;
+    return spans;
+  }
+
+  /** A value without quotes ends only at the separator that also stands before its name. */
+  private static int endOfValue(String text, Matcher found) {
+    int name = found.start();
+    int limit = Math.max(0, name - MAX_NAME_CHARS);
+    while (name > limit
+        && (Character.isLetterOrDigit(text.charAt(name - 1))
+            || "._-".indexOf(text.charAt(name - 1)) >= 0)) {
+      name--;
+    }
+    char before = name == 0 ? ' ' : text.charAt(name - 1);
+    String value = found.group(1);
+    boolean isQuoted = value.matches("(?s)\".*\"|'.*'|\\{.*}");
+    int length =
+        isQuoted || "?&;".indexOf(before) < 0 ? -1 : value.indexOf(before == ';' ? ';' : '&');
+    return length < 0 ? found.end(1) : found.start(1) + length;
+  }
+
+  /** All spans are found in the original text, since a replacement could hide a span's name. */
+  private static String without(List<Span> spans, String text) {
+    spans.sort(Comparator.comparingInt(Span::start));
+    StringBuilder shown = new StringBuilder();
+    int from = -1;
+    for (Span span : spans) {
+      if (span.start() > from) {
+        shown.append(text, Math.max(0, from), span.start()).append(HIDDEN);
+      }
+      from = Math.max(from, span.end());
+    }
+    return shown.append(text, Math.max(0, from), text.length()).toString();
   }
 
   /** The whole part, or the password of a URL's {@code user:password}. */

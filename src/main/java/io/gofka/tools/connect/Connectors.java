@@ -126,7 +126,8 @@ public final class Connectors {
             : current(change.connector());
     return current
         .map(before -> change.applyTo(before.config(), before.secrets().shown()))
-        .compose(this::withSecrets);
+        .compose(this::withSecrets)
+        .map(next -> new Draft(next.config(), next.secrets().including(change.secrets())));
   }
 
   private Future<Draft> current(String name) {
@@ -244,7 +245,7 @@ public final class Connectors {
               .compose(before -> topicsOf(next))
               .map(found -> topics.put(next.name(), found)));
     }
-    return Future.all(lanes).map(topics);
+    return Future.join(lanes).map(topics);
   }
 
   public Future<Void> close() {

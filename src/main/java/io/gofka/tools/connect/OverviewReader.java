@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Reads all connectors with a number of requests that doesn't grow with them. Each worker is asked
@@ -45,24 +44,32 @@ final class OverviewReader {
 
   Future<Overview> read() {
     List<Future<Integer>> greeted = new ArrayList<>();
+    List<Future<Integer>> healthy = new ArrayList<>();
     List<Future<Worker>> workers = new ArrayList<>();
     for (int index = 0; index < connection.urls().size(); index++) {
       Future<JsonObject> greeting = greeting(index);
+      int worker = index;
+      Future<Condition> condition = greeting.compose(any -> condition(worker));
       greeted.add(greeting.map(index));
-      workers.add(worker(index, greeting));
+      healthy.add(condition.map(index));
+      workers.add(worker(index, greeting, condition));
     }
+    // A worker that isn't healthy may tell old states, so it is only the last choice.
     Future<List<Connector>> connectors =
-        Future.any(greeted)
+        first(healthy)
+            .recover(none -> first(greeted))
             .compose(
-                any -> {
-                  greeted.stream()
-                      .filter(Future::succeeded)
-                      .findFirst()
-                      .ifPresent(first -> connection.prefer(first.result()));
+                worker -> {
+                  connection.prefer(worker);
                   return connectors();
                 });
     return Future.all(workers)
         .compose(all -> connectors.transform(read -> overview(all.list(), connectors)));
+  }
+
+  private static Future<Integer> first(List<Future<Integer>> workers) {
+    return Future.any(workers)
+        .map(any -> workers.stream().filter(Future::succeeded).findFirst().orElseThrow().result());
   }
 
   private static Future<Overview> overview(List<Worker> workers, Future<List<Connector>> read) {
@@ -91,30 +98,28 @@ final class OverviewReader {
             });
   }
 
-  private Future<Worker> worker(int index, Future<JsonObject> greeting) {
+  private Future<Worker> worker(int index, Future<JsonObject> greeting, Future<Condition> health) {
     String url = connection.urls().get(index);
-    return greeting
-        .compose(any -> condition(index))
-        .transform(
-            found -> {
-              JsonObject told = object(greeting.result());
-              String version = Failure.oneLine(text(told, "version"));
-              Condition condition = found.failed() ? Condition.UNAVAILABLE : found.result();
-              String note =
-                  switch (condition) {
-                    case HEALTHY -> "";
-                    case OLDER ->
-                        "The Connect worker at %s has version %s, which has no health check."
-                            .formatted(url, version);
-                    case UNAVAILABLE ->
-                        ConnectException.isRefusal(found.cause())
-                            ? "The Connect worker at %s isn't healthy. %s"
-                                .formatted(url, found.cause().getMessage())
-                            : found.cause().getMessage();
-                  };
-              return Future.succeededFuture(
-                  new Worker(url, condition, version, text(told, "kafka_cluster_id"), note));
-            });
+    return health.transform(
+        found -> {
+          JsonObject told = object(greeting.result());
+          String version = Failure.oneLine(text(told, "version"));
+          Condition condition = found.failed() ? Condition.UNAVAILABLE : found.result();
+          String note =
+              switch (condition) {
+                case HEALTHY -> "";
+                case OLDER ->
+                    "The Connect worker at %s has version %s, which has no health check."
+                        .formatted(url, version);
+                case UNAVAILABLE ->
+                    ConnectException.isRefusal(found.cause())
+                        ? "The Connect worker at %s isn't healthy. %s"
+                            .formatted(url, found.cause().getMessage())
+                        : found.cause().getMessage();
+              };
+          return Future.succeededFuture(
+              new Worker(url, condition, version, text(told, "kafka_cluster_id"), note));
+        });
   }
 
   private Future<Condition> condition(int worker) {
@@ -143,7 +148,7 @@ final class OverviewReader {
     return infos()
         .compose(
             infos -> {
-              Map<String, Future<Set<String>>> passwords = passwords(infos);
+              Map<String, Future<Optional<Set<String>>>> passwords = passwords(infos);
               return Future.join(List.copyOf(passwords.values()))
                   .transform(asked -> states)
                   .compose(
@@ -155,21 +160,24 @@ final class OverviewReader {
   private static List<Connector> connectors(
       SortedMap<String, JsonObject> infos,
       JsonObject states,
-      Map<String, Future<Set<String>>> passwords) {
+      Map<String, Future<Optional<Set<String>>>> passwords) {
     List<Connector> connectors = new ArrayList<>();
     infos.forEach(
         (name, info) -> {
           var settings = WorkerJson.settings(object(info, "config"));
-          Set<String> declared = passwords.get(pluginOf(info)).result();
-          if (declared == null) {
-            declared = new TreeSet<>(settings.keySet());
-            declared.removeAll(Set.of(Connector.NAME, Connector.CLASS));
-          }
+          ConnectorSecrets secrets =
+              told(passwords.get(pluginOf(info)))
+                  .map(names -> new ConnectorSecrets(settings, names))
+                  .orElseGet(() -> ConnectorSecrets.ofAll(settings));
           JsonObject status = object(object(states, name), "status");
-          var secrets = new ConnectorSecrets(settings, declared);
+
           connectors.add(Connector.of(name, text(info, "type"), status, secrets));
         });
     return connectors;
+  }
+
+  private static Optional<Set<String>> told(Future<Optional<Set<String>>> answer) {
+    return answer.succeeded() ? answer.result() : Optional.empty();
   }
 
   /** The settings of all connectors without their secrets, by connector. */
@@ -177,10 +185,20 @@ final class OverviewReader {
     return infos()
         .compose(
             infos -> {
-              Map<String, Future<Set<String>>> passwords = passwords(infos);
+              Map<String, Future<Optional<Set<String>>>> passwords = passwords(infos);
               return Future.all(List.copyOf(passwords.values()))
                   .map(
                       known -> {
+                        passwords.forEach(
+                            (plugin, told) -> {
+                              if (told.result().isEmpty()) {
+                                throw new ConnectException(
+                                    Kind.REFUSED,
+                                    "The workers don't tell which settings of "
+                                        + plugin
+                                        + " are passwords. Is that plugin installed?");
+                              }
+                            });
                         SortedMap<String, SortedMap<String, String>> all = new TreeMap<>();
                         connectors(infos, new JsonObject(), passwords)
                             .forEach(each -> all.put(each.name(), each.settings()));
@@ -206,8 +224,8 @@ final class OverviewReader {
             });
   }
 
-  private Map<String, Future<Set<String>>> passwords(Map<String, JsonObject> infos) {
-    Map<String, Future<Set<String>>> byPlugin = new HashMap<>();
+  private Map<String, Future<Optional<Set<String>>>> passwords(Map<String, JsonObject> infos) {
+    Map<String, Future<Optional<Set<String>>>> byPlugin = new HashMap<>();
     infos.values().forEach(info -> byPlugin.computeIfAbsent(pluginOf(info), plugins::passwordsOf));
     return byPlugin;
   }

@@ -35,7 +35,7 @@ public final class Plugins {
    */
   public record Plugin(String name, String type, String version) {}
 
-  private record Passwords(Set<String> names, long askedMs) {}
+  private record Passwords(Optional<Set<String>> names, long askedMs) {}
 
   private final WorkerConnection connection;
   private final Map<String, Passwords> passwords = new ConcurrentHashMap<>();
@@ -56,14 +56,23 @@ public final class Plugins {
                     .toList());
   }
 
-  /** The secrets in a connector's settings. Only their names count if its plugin is missing. */
+  /**
+   * The secrets in a connector's settings. All are secret if its plugin doesn't tell its passwords.
+   */
   Future<ConnectorSecrets> secretsOf(JsonObject config) {
+    var settings = WorkerJson.settings(config);
     return passwordsOf(text(config, Connector.CLASS))
-        .map(names -> new ConnectorSecrets(WorkerJson.settings(config), names));
+        .map(
+            told ->
+                told.map(names -> new ConnectorSecrets(settings, names))
+                    .orElseGet(() -> ConnectorSecrets.ofAll(settings)));
   }
 
-  /** The names of the settings that a plugin declares as passwords. */
-  Future<Set<String>> passwordsOf(String plugin) {
+  /**
+   * The names of the settings that a plugin declares as passwords. Empty if the worker refuses to
+   * tell them.
+   */
+  Future<Optional<Set<String>>> passwordsOf(String plugin) {
     long nowMs = Clock.SYSTEM.nowMs();
     Passwords known = passwords.get(plugin);
     if (known != null && nowMs - known.askedMs() < REMEMBERED_MS) {
@@ -75,10 +84,11 @@ public final class Plugins {
                 all.filter(SettingsCheck::isPassword)
                     .map(definition -> text(definition, "name"))
                     .collect(Collectors.toSet()))
+        .map(Optional::of)
         .recover(
             cause ->
                 ConnectException.isRefusal(cause)
-                    ? Future.succeededFuture(Set.of())
+                    ? Future.succeededFuture(Optional.empty())
                     : Future.failedFuture(cause))
         .onSuccess(
             names -> {

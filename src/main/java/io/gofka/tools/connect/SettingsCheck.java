@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 public record SettingsCheck(List<Field> fields) {
   private static final int MAX_CHOICES = 50;
 
+  /** The plugin's own message would quote that value. */
+  private static final String BEHIND_REFERENCE =
+      "The plugin refuses the value behind the reference.";
+
   /**
    * @param isImportant whether the setting is required, or the plugin rates its importance as high
    * @param choices the values that the plugin recommends
@@ -60,7 +64,11 @@ public record SettingsCheck(List<Field> fields) {
         Failure.oneLine(text(definition, "documentation")),
         texts(value.getValue("recommended_values")).stream().limit(MAX_CHOICES).toList(),
         texts(value.getValue("errors")).stream()
-            .map(error -> Failure.oneLine(secrets.hideIn(error)))
+            .map(
+                error ->
+                    secrets.hasReference(name)
+                        ? BEHIND_REFERENCE
+                        : Failure.oneLine(secrets.hideIn(error)))
             .toList());
   }
 

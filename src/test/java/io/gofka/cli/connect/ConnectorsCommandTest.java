@@ -155,6 +155,33 @@ class ConnectorsCommandTest {
   }
 
   @Test
+  void secretGoesToAnotherHostOnlyIfItIsGivenAgain() throws IOException {
+    assertHas(
+        run("set shop db.hostname=mine --dry-run"), "1 db.hostname decides", "give pin again");
+    assertFalse(worker.requests.toString().contains("validate"));
+    assertHas(run("set shop db.hostname=mine", "--file", file("pin=1")), "0 ");
+    assertHas(
+        run("set shop tasks.max=${env:A}"), "1 tasks.max: The plugin refuses the value behind");
+  }
+
+  @Test
+  void allSettingsAreHiddenIfThePluginDoesNotTellItsPasswords() {
+    worker.with("shop", SOURCE, "pin", "geheim");
+    worker.instead = request -> request.contains("plugins/") ? MockWorker.error(500, "No") : null;
+    assertHas(run("describe shop --json"), "0 ", "\"pin\" : \"(hidden)\"");
+  }
+
+  @Test
+  void statesComeFromAHealthyWorker() {
+    worker.fail("shop", TRACE);
+    other.with("shop", SOURCE);
+    other.instead =
+        request -> request.equals("GET /health") ? MockWorker.error(500, "Stuck") : null;
+    urls = other.url() + "," + worker.url();
+    assertHas(run(""), "0 shop has failed.", "isn't healthy");
+  }
+
+  @Test
   void pausesStopsResetsAndDeletes() {
     assertHas(run("pause shop"), "0 Connector 'shop' is being paused.");
     assertHas(run("--strict"), "0 shop is paused. No data flows");

@@ -98,6 +98,15 @@ class ConnectorsInFilesTest {
   }
 
   @Test
+  void secretWithAnInnocentNameIsHiddenInErrorsAndGetsAWarning() throws IOException {
+    Path secrets = Files.writeString(folder.resolve("secrets"), "s=geheim");
+    String text =
+        "connectors: {a: {settings: {connector.class: S}, secrets: {%s: '${file:%s:s}'}}}";
+    assertHas(run(1, "apply", write(text.formatted("tasks.max", secrets)), "-y"), "value (hidden)");
+    assertHas(run(0, "apply", write(text.formatted("note", secrets)), "-y"), "show note of a");
+  }
+
+  @Test
   void onlyDeleteRemovesAndOnlyWhatTheFileOwns() throws IOException {
     worker.with("shop-in", SOURCE, "note", "n").with("shop-old", SINK).with("other", SINK);
     run(0, "apply", file("1"), "--yes");
@@ -128,6 +137,9 @@ class ConnectorsInFilesTest {
 
   @Test
   void unknownConnectorsAreNeverTakenAsNone() throws IOException {
+    worker.with("shop-old", SINK).clusterId = "elsewhere";
+    assertHas(run(1, "apply", file("1"), "--yes", "--delete"), "another Kafka cluster");
+    assertEquals(List.of(), worker.changes());
     worker.close();
     assertHas(run(1, "apply", file("1"), "--yes", "--delete"), "can't be reached");
     workers = List.of();

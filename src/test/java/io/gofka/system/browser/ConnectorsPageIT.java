@@ -90,6 +90,7 @@ class ConnectorsPageIT {
         BROWSER.see("shop has failed.");
         String headline = (String) BROWSER.run("return document.querySelector('h1').innerText");
         assertTrue(headline.matches("(?is).*Task 0: .*(connection|database).*"), headline);
+        BROWSER.see("pgoutput");
         assertFalse(BROWSER.run("return document.body.textContent").toString().contains(PASSWORD));
 
         database.start();

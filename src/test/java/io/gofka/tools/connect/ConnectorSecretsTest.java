@@ -25,6 +25,8 @@ class ConnectorSecretsTest {
           connection.uri | mongodb://ann:s/3@x@db:1/shop | mongodb://(hidden)@db:1/shop
           connection.url | jdbc:pg://db/shop?password=s3&ssl=true | jdbc:pg://db/shop?password=(hidden)&ssl=true
           connection.url | jdbc:sqlserver://db;Password={s;3};a=b | jdbc:sqlserver://db;Password=(hidden);a=b
+          connection.url | jdbc:sqlserver://db:1;password=P@ss&w;a=b | jdbc:sqlserver://(hidden);a=b
+          connection.url | jdbc:pg://db/x?password=P@s;s&a=b | jdbc:pg://db/x?password=(hidden)&a=b
           connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
           http.headers | Authorization: Bearer s3 | Authorization: (hidden)
           body | {"apiKey": "s 3"} | {"apiKey": (hidden)}

@@ -27,6 +27,7 @@ import io.gofka.tools.connect.Connectors.Target;
 import io.gofka.tools.connect.SettingsChange;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -227,7 +228,8 @@ public final class ConnectArea implements Area {
         name(asked),
         isNew,
         ConnectorFile.values(asked.object("set")),
-        asked.list("unset").stream().map(String::valueOf).collect(Collectors.toSet()));
+        asked.list("unset").stream().map(String::valueOf).collect(Collectors.toSet()),
+        Set.of());
   }
 
   private static String name(Arguments asked) {

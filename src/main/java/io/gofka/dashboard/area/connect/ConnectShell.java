@@ -87,12 +87,11 @@ public final class ConnectShell {
     return Contexts.waitFor(overview(), SCRAPE_WAIT_MS).map(waited -> latest);
   }
 
-  /** Kept for a while, because it takes a request for each connector. */
+  /** Kept for a while, also as a failure, because it takes a request for each connector. */
   Future<Topics> topics() {
     long nowMs = Clock.SYSTEM.nowMs();
-    if (topics == null
-        || topics.failed()
-        || (topics.isComplete() && nowMs - topicsAskedMs > TOPICS_KEPT_MS)) {
+    if (topics == null || (topics.isComplete() && nowMs - topicsAskedMs > TOPICS_KEPT_MS)) {
+
       topicsAskedMs = nowMs;
       topics =
           overview()

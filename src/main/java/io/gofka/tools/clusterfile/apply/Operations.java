@@ -9,6 +9,7 @@ import io.gofka.client.Plan;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
+import io.gofka.common.Words;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.tools.admin.Acl;
@@ -22,8 +23,10 @@ import io.gofka.tools.clusterfile.RegistrySettings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
 import io.gofka.tools.connect.ConnectException;
+import io.gofka.tools.connect.ConnectorSecrets;
 import io.gofka.tools.connect.Connectors;
 import io.gofka.tools.connect.SettingsChange;
+import io.gofka.tools.connect.SettingsCheck;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -46,6 +49,7 @@ final class Operations {
   private final Optional<Connectors> connect;
   private final Map<String, SettingsChange> connectors;
   private final Consumer<String> onWarning;
+  private final List<String> visibleSecrets = new ArrayList<>();
 
   Operations(
       Tools tools,
@@ -134,10 +138,13 @@ final class Operations {
   private void connector(Change change) {
     Connectors workers = connect.orElseThrow();
     if (change.operation() instanceof Operation.PutConnector) {
-      List<String> errors = await(workers.save(connectors.get(change.name()))).errors();
+      SettingsChange settings = connectors.get(change.name());
+      SettingsCheck check = await(workers.save(settings));
+      List<String> errors = check.errors();
       if (!errors.isEmpty()) {
         throw new GofkaException.Refused(change.resource() + ": " + String.join(" ", errors), null);
       }
+      warnOfVisibleSecrets(settings, check);
       return;
     }
     try {
@@ -145,6 +152,18 @@ final class Operations {
     } catch (ConnectException failure) {
       if (failure.kind() != ConnectException.Kind.NOT_FOUND) {
         throw failure;
+      }
+    }
+  }
+
+  private void warnOfVisibleSecrets(SettingsChange settings, SettingsCheck check) {
+    for (String name : settings.secrets()) {
+      if (!ConnectorSecrets.isSecret(name, settings.set().get(name))
+          && check.fields().stream().noneMatch(it -> it.isSecret() && it.name().equals(name))) {
+        visibleSecrets.add(name + " of " + settings.connector());
+        onWarning.accept(
+            "Pages and exports show %s, because neither name nor plugin tells a secret. Use a config provider of the workers."
+                .formatted(Words.list(visibleSecrets)));
       }
     }
   }

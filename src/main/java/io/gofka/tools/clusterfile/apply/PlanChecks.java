@@ -145,7 +145,9 @@ final class PlanChecks {
             (name, reference) ->
                 readSecret(change, name, reference).ifPresent(secret -> set.put(name, secret)));
     if (set.keySet().containsAll(put.references().keySet())) {
-      var settings = new SettingsChange(change.name(), put.isNew(), set, put.removed());
+      var settings =
+          new SettingsChange(
+              change.name(), put.isNew(), set, put.removed(), put.references().keySet());
       connectors.put(change.name(), settings);
       for (String error : await(connect.orElseThrow().check(settings)).errors()) {
         problems.add(new Problem(put.declared().lineFor(error), change.resource() + ": " + error));

@@ -139,14 +139,20 @@ final class StateReader {
   }
 
   private void readConnectors() {
-    if (connect.isPresent()) {
-      connectors.putAll(await(connect.get().settings()));
-    } else {
+    if (connect.isEmpty()) {
       gaps.add(
           new Gap(
               Kind.CONNECTORS,
               Optional.empty(),
               "no worker of Kafka Connect is named; give --connect"));
+    } else if (!await(connect.get().overview()).known().uses(await(tools.clusterId()))) {
+      gaps.add(
+          new Gap(
+              Kind.CONNECTORS,
+              Optional.empty(),
+              "the workers of --connect use another Kafka cluster than this command"));
+    } else {
+      connectors.putAll(await(connect.get().settings()));
     }
   }
 

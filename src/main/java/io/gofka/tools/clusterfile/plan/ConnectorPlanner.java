@@ -8,12 +8,14 @@ import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.plan.Change.Action;
 import io.gofka.tools.connect.Connector;
 import io.gofka.tools.connect.ConnectorSecrets;
+import io.gofka.tools.connect.SettingsChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Plans the connectors of Kafka Connect. As with users' passwords, secrets aren't compared. */
 record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, Steps steps) {
@@ -46,9 +48,7 @@ record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, S
     Map<String, String> actual = isNew ? Map.of() : state.connectors().get(name);
     Map<String, String> set = differing(name, wanted, actual);
     Map<String, String> secrets = new TreeMap<>(wanted.secrets());
-    if (!rules.setsAllPasswords()) {
-      secrets.keySet().removeAll(actual.keySet());
-    }
+
     Set<String> extra = new TreeSet<>(actual.keySet());
     extra.remove(Connector.NAME);
     extra.removeAll(wanted.settings().values().keySet());
@@ -56,6 +56,12 @@ record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, S
 
     // One request, because a plugin may refuse a new setting beside the setting that it replaces.
     Set<String> removed = steps.deletes() ? extra : Set.of();
+    boolean moves =
+        Stream.concat(set.keySet().stream(), removed.stream())
+            .anyMatch(SettingsChange::isDestination);
+    if (!rules.setsAllPasswords() && !moves) {
+      secrets.keySet().removeAll(actual.keySet());
+    }
     if (!set.isEmpty() || !secrets.isEmpty() || !removed.isEmpty()) {
       var put = new Operation.PutConnector(isNew, set, secrets, removed, wanted.settings());
       steps.add(change(name, put, actual));

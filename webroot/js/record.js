@@ -159,7 +159,7 @@ export class RecordPanel {
 
   #readers(record, readers) {
     const all = Object.entries(readers ?? {}).sort(([a], [b]) => a.localeCompare(b));
-    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `${short(record.offset - offset)} to read first`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
+    return html`<div><h3>Who has read it</h3>${all.length ? html`<ul class="readers">${all.map(([group, offset]) => html`<li><a href=${`/groups/${encodeURIComponent(group)}`}>${group}</a>${offset > record.offset ? stateWord('ok', 'read') : stateWord('info', record.offset === offset ? 'reads it next' : `not yet, ${short(record.offset - offset)} to go`)}</li>`)}</ul>` : html`<p class="quiet">${gap('groups') ? `Not known. ${gap('groups').why}` : 'No group reads this partition.'}</p>`}</div>`;
   }
 
   loading = () => html`${this.#header('Record')}${loading(5)}`;

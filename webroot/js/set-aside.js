@@ -28,7 +28,7 @@ function row(brokerId, folder) {
     <td class="num wider">${folder.at ? timeAgo(folder.at) : '–'}</td>
     <td class="num wider">
       <button class="btn tiny" type="button" data-offline title=${command} @click=${() => copy(command)}>
-        Copy print command
+        Copy command
       </button>
     </td>
   </tr>`;
@@ -37,7 +37,9 @@ function row(brokerId, folder) {
 export function setAsidePanel(brokerId, report) {
   if (!report?.first.length) return nothing;
   const more = total(report) - report.first.length;
-  const meaning = report.kept ? 'a kept folder may have the last copy of committed records' : 'only as a precaution';
+  const meaning = report.kept
+    ? 'a kept folder may have the last copy of committed records'
+    : 'copies of truncated records, kept as a precaution';
   return html`<section class="panel set-aside">
     <header class="wraps">
       <h2>Set aside</h2>

@@ -92,7 +92,7 @@ export function open({ topic }) {
       source === 'subject' ? subjectFields(part) : nothing,
       source === 'none'
         ? nothing
-        : field('Message', input('message', 'if the schema has several', query[`${part}Message`])),
+        : field('Message', input('message', 'a Protobuf message type', query[`${part}Message`])),
     ],
     say: ({ part = 'value', source, main }) => ({
       go: source === 'none' ? `Show ${part}s as they are` : `Show ${part}s by this schema`,
@@ -100,7 +100,7 @@ export function open({ topic }) {
       text:
         source === 'none'
           ? `Only ${part}s with a schema id are decoded.`
-          : `The schema reads the ${part}s that have no schema id. Search, filter and export use it. Nothing is registered or changed.`,
+          : `The schema decodes the ${part}s that have no schema id. Search, filter and export use it. Nothing is registered or changed.`,
     }),
     async send(values) {
       const { part, source } = values;

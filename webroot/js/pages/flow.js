@@ -107,13 +107,13 @@ export function open(main, place) {
   const page = () => html`<section class="hero">${sentence()}</section><div class="bar controls">
       <label class="field"><span>Topic</span><select aria-label="Topic" .value=${scene.topic} @change=${event => go(withQuery('/flow', { ...query, topic: event.target.value, key: '' }))}>${scene.topics.map(name => html`<option ?selected=${name === scene.topic}>${name}</option>`)}</select></label>
       <span class="seg" role="group" aria-label="Speed">${speeds.map(([key, name]) => html`<button type="button" aria-pressed=${key === (query.speed ?? '')} @click=${() => set({ speed: key })}>${name}</button>`)}</span>
-      <button class="btn" id="step" type="button" ?disabled=${!live.paused} title="While paused; also with the key ." @click=${step}>Step</button></div>
+      <button class="btn" id="step" type="button" ?disabled=${!live.paused} title="Step while paused (key: period)" @click=${step}>Step</button></div>
     <section class="panel stage ${query.table ? 'tabled' : ''}" aria-label="Records on their way from producers through the partitions to the groups"><canvas aria-hidden="true"></canvas>
       ${side('from', 'Producers', 'producer', scene.writers, writer)}
       <div class="mid"><div class="axis" aria-hidden="true">${marks.map(([age, name]) => html`<span ${css({ '--x': ageToX(age).toFixed(4) })}>${name}</span>`)}</div><div class="lanes">${brokers()}</div></div>
       ${side('to', 'Consumer groups', 'group', scene.readers, reader)}
       <div class="legend"><span><i class="rec hollow"></i>on the leader only</span><span><i class="rec"></i>on all in-sync replicas</span><span><i class="hwkey"></i>high watermark</span><span><i class="flag">A</i>how far a group has read</span>
-        <span>1 mark = ${plural(scene.perMark, 'record')}</span><button class="btn bare tiny push" type="button" data-table aria-pressed=${Boolean(query.table)} @click=${() => set({ table: query.table ? '' : '1' })}>${query.table ? 'Picture' : 'Table'} <kbd>T</kbd></button></div>
+        <span>1 tick = ${plural(scene.perMark, 'record')}</span><button class="btn bare tiny push" type="button" data-table aria-pressed=${Boolean(query.table)} @click=${() => set({ table: query.table ? '' : '1' })}>${query.table ? 'Picture' : 'Table'} <kbd>T</kbd></button></div>
       <div class="twin" role="region" tabindex="0" aria-label="Partitions and how far each group is behind">${table()}</div></section>
     ${life.panel(scene, query.key, html`<label class="field push" id="follow"><span>Follow key</span><input data-search size="13" autocomplete="off" spellcheck="false" .value=${query.key ?? ''} @input=${typeKey}></label>`)}`;
 
@@ -176,7 +176,7 @@ export function open(main, place) {
       const copies = scene.order.filter(p => id in scene.lanes[p].copies);
       return html`<article class="host ${level === 'bad' ? 'down' : ''}" aria-label=${`Broker ${id}`}><header><b>Broker ${id}</b>${stateWord(level, words)}</header>
         ${repeat(leads, p => p, p => lane(p, names))}
-        ${copies.length ? html`<div class="copies"><span title="replicas that follow another leader">follows</span>${copies.slice(0, MOST_COPIES).map(p => html`<span class="copy" data-p=${p % 6} data-copy=${p}>${p}<i></i></span>`)}</div>` : nothing}</article>`;
+        ${copies.length ? html`<div class="copies"><span title="Follower replicas on this broker">follows</span>${copies.slice(0, MOST_COPIES).map(p => html`<span class="copy" data-p=${p % 6} data-copy=${p}>${p}<i></i></span>`)}</div>` : nothing}</article>`;
     })}${lost.length ? html`<article class="host"><header><b>No leader</b>${stateWord('bad', 'offline')}</header>${lost.map(p => lane(p, names))}</article>` : nothing}`;
   }
 

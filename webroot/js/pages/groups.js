@@ -154,7 +154,7 @@ export function open(main, place) {
     return html`<div class="plags counted">${rows.length ? axis(reach, few) : html`<p class="quiet">${group.partitions ? 'No partition matches the filter.' : shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
         ${rows.map((one, i) => html`${several && one.topic !== rows[i - 1]?.topic ? html`<h3 class="small">${topicLink(one.topic)}</h3>` : nothing}<div class="plag">${partition(one.partition)}<span class="small" title=${one.member}>${one.member || noOwner(group)}</span>
           ${one.offset === undefined ? html`<span class="small">nothing ${shares() ? 'read' : 'committed'} yet</span>` : stretch(!one.member ? (group.unread ? 'warn' : 'info') : one.behind > 20 ? 'warn' : 'ok', one.behind, reach)}
-          <span class="num small" title=${one.records === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.records === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
+          <span class="num small" title=${one.records === undefined ? '' : `${shares() ? 'Start' : 'Committed'} offset ${count(one.offset)}, log end offset ${count(one.end)}`}>${one.records === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
   }
 
   const shares = () => group.type === 'share';

@@ -69,7 +69,7 @@ function damage(report) {
 }
 
 const facts = (name, node) => html`<dl class="facts">
-  ${fact('Role', role(node))}${fact('Name', name)}${fact('Listener', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('Node address', node.peers)}
+  ${fact('Role', role(node))}${fact('Name', name)}${fact('Listener', node.address?.replace(/^:/, `${location.hostname}:`))}${fact('Inter-node', node.peers)}
   ${fact('Version', node.version && `Gofka ${node.version}`)}${fact('Process id', node.pid && String(node.pid))}${fact('Uptime', node.startedAt && upFor(node))}
   ${fact('CPU', node.cpu === undefined ? undefined : `${node.cpu.toFixed(2)} cores`)}${fact('Heap', node.heapMax && `${size(node.heapUsed)} of ${size(node.heapMax)}`)}
   ${Object.entries(node.disks).map(([path, disk]) => html`<dt>Log directory</dt><dd><span class="code">${path}</span><br>${disk.offline ? state('bad', 'offline') : html`${size(disk.used)} of records<br>${disk.size ? `${size(disk.free)} of ${size(disk.size)} free` : 'free space unknown'}`}</dd>`)}
@@ -81,7 +81,7 @@ const facts = (name, node) => html`<dl class="facts">
 function connections({ clients, connections: open }) {
   const all = Object.entries(clients);
   return html`<section class="panel"><header><h2>Connections</h2><span class="quiet small">${all.length ? 'with the most traffic' : nothing}</span></header>
-    <div class="scroll window clients" role="region" tabindex="0" aria-label="Connections"><table class="glist steady dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Sends</th><th class="num wide">Receives</th><th class="num wide">Age</th></tr></thead>
+    <div class="scroll window clients" role="region" tabindex="0" aria-label="Connections"><table class="glist steady dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Bytes in</th><th class="num wide">Bytes out</th><th class="num wide">Age</th></tr></thead>
     <tbody>${all.length ? all.map(([, one]) => html`<tr><td class="full-name">${one.client || 'no client id'}</td><td>${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
       : html`<tr><td colspan="2" class="quiet">${open ? 'Loading the connections.' : 'No client is connected.'}</td></tr>`}</tbody></table></div></section>`;
 }

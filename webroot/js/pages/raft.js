@@ -57,7 +57,7 @@ export function open(main) {
     render(html`<section class="hero">${health(undefined, view.said, view.rest)}
         <div class="bar actions">${chaos.allowed ? html`<a class="btn break" href="/chaos${leader ? `?node=${encodeURIComponent(leader)}` : ''}">Break a controller</a>` : nothing}</div></section>
       ${view.known ? nothing : note('warn', 'No controller has reported yet.', 'This page fills with the first report.')}
-      <section class="panel"><header><h2>The metadata log</h2><span class="quiet small">each node’s copy, in entries behind the leader’s log end</span></header>
+      <section class="panel"><header><h2>The metadata log</h2><span class="quiet small">each node’s log, in offsets before the leader’s log end</span></header>
         ${log(view)}
         <div class="legend in"><span><i class="rec"></i>committed by a majority</span><span><i class="rec hollow"></i>not committed yet</span><span><i class="hwkey"></i>high watermark</span><span><i class="flag">S</i>snapshot, which replaces older entries</span></div></section>
       <div class="cols">

@@ -52,7 +52,7 @@ export function open(main, place) {
         ${one ? html`<div class="stack">${endIt(one, key)}</div>` : nothing}</div>`;
   }
 
-  const table = key => html`<div class="scroll"><table class="glist steady" id="open"><thead><tr><th>Transaction</th><th>State</th><th class="num">Open for</th><th class="ax wide">${axis(HOUR, AGES)}</th><th class="num wider">Partitions</th><th class="num wider">Holds back</th></tr></thead>
+  const table = key => html`<div class="scroll"><table class="glist steady" id="open"><thead><tr><th>Transaction</th><th>State</th><th class="num">Open for</th><th class="ax wide">${axis(HOUR, AGES)}</th><th class="num wider">Partitions</th><th class="num wider" title="Offsets that consumers with read_committed can’t read yet">Holds back</th></tr></thead>
     <tbody @click=${openRow}>${repeat(steady.arrange(view.order.map(each => ({ key: each, ...view.rows[each] })), each => each.key, isHeld(main.querySelector('#open tbody'))), each => each.key, each => row(each, key))}</tbody></table></div>
     ${view.open > view.order.length ? html`<p class="pad quiet small">and ${count(view.open - view.order.length)} newer transactions</p>` : nothing}`;
 

@@ -76,7 +76,7 @@ export class StreamsApp {
         <div class="pad">${lastStop(app)}${doubts(app)}${holding(app)}${remarks(app)}
           ${graph(app, trouble?.subtopology, (width ?? innerWidth) - MARGINS)}</div></section>
       ${dropped(app.dropped ?? [])}
-      ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>Phase</th><th class="num wide">Lag</th><th class="num wider" title="Since the task was opened">Late</th><th>Time</th></tr></thead>
+      ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>State</th><th class="num wide">Lag</th><th class="num wider" title="Late records since the task was opened">Late</th><th title="How far the task’s event time has advanced">Time</th></tr></thead>
         <tbody>${app.tasks.map(task => row(task, task.task === trouble?.task && task.phase !== 'standby'))}</tbody></table></div></section>` : nothing}
       ${app.pages > 1 ? pages(app, PAGE_ROWS) : nothing}`;
   }
@@ -95,7 +95,7 @@ const figures = task => [task.instance && `It is on ${task.instance}.`, task.res
 /** The note keeps its place while no task holds time back, because that changes from second to second. */
 function holding({ holdsTimeBack: holder, instances, rows }) {
   if (holder) return html`<p class="note holder ${holderLevels[holder.cause] ?? ''}"><span><b>${holder.sentence}.</b> ${figures(holder)}</span></p>`;
-  return instances?.length && rows ? html`<p class="note holder quiet">No task is known to delay the results.</p>` : nothing;
+  return instances?.length && rows ? html`<p class="note holder quiet">No task is known to hold back event time.</p>` : nothing;
 }
 
 function lastStop({ stopAgeMs, stopCause }) {

@@ -46,5 +46,5 @@ export function graph(app, holding, room) {
   const numbered = rows.flat().some(one => one.places.some(place => place.in));
   return html`${rows.map(row => html`<div class="shelf">${row.map(one => box(one, holding))}</div>`)}
     ${rows.length ? html`<p class="legend"><span><i></i>reads or writes a topic</span><span><i class="stores"></i>has state</span>${numbered ? html`<span>Boxes with the same number are the same topic.</span>` : nothing}
-      ${app.instances?.length ? html`<span>A rate is a step’s input.</span>` : nothing}${app.globalTables.length ? html`<span>global tables: ${app.globalTables.join(', ')}</span>` : nothing}</p>` : nothing}`;
+      ${app.instances?.length ? html`<span>A rate counts the records that enter a step.</span>` : nothing}${app.globalTables.length ? html`<span>global tables: ${app.globalTables.join(', ')}</span>` : nothing}</p>` : nothing}`;
 }

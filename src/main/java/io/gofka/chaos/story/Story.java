@@ -377,8 +377,8 @@ public final class Story {
       finish(
           Outcome.RECOVERED,
           "ok",
-          "The demo's producers lost no acknowledged record. Only the producers that the page"
-              + " Flow controls are checked.");
+          "The demo's producers lost no acknowledged record. Only the producers that the"
+              + " dashboard runs are checked.");
     }
   }
 

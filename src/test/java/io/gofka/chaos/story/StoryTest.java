@@ -127,8 +127,8 @@ class StoryTest {
             "1.7 All producers get acknowledgements again.",
             "10.0 Broker 2 starts again.",
             "13.2 Every partition has a leader and all its replicas in sync.",
-            "14.2 The demo's producers lost no acknowledged record. Only the producers that the page"
-                + " Flow controls are checked."),
+            "14.2 The demo's producers lost no acknowledged record. Only the producers that the"
+                + " dashboard runs are checked."),
         lines());
     JsonObject figures = json().getJsonObject("figures");
     assertEquals(1_000, figures.getLong("noticed"));

@@ -29,7 +29,7 @@
   {{- if or (has $setting $own) (hasPrefix "server.cluster.peers." $setting) -}}
     {{- fail (printf "settings has %s, which the chart decides. Remove it, and see values.yaml for the value that sets it." $setting) -}}
   {{- end -}}
-  {{- $isPassword := regexMatch `^login\.users\.|(password|secret|secret\.key|keystore\.key|jaas\.config|registry\.token)$` $setting -}}
+  {{- $isPassword := regexMatch `^login\.users\.|(password|secret|secret\.key|keystore\.key|jaas\.config|(registry|connect)\.token)$` $setting -}}
   {{- $isInUrl := regexMatch `://[^/]*:[^/]*@` (toString $value) -}}
   {{- if and $value (or $isPassword $isInUrl) (not (contains "${" (toString $value))) -}}
     {{- $passwords = append $passwords $setting -}}

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * A shard with so many partitions that it creates their folders in advance, and stops with one
  * shared sync. The last release opens the result.
  */
-class ManyPartitionsIT {
+class SharedStopIT {
   private static final String TOPIC = "many";
   private static final int PARTITIONS = 140;
   private static final int WRITTEN_FIRST = 130;

@@ -94,6 +94,7 @@ record QueueReport(Optional<QueueSettings> settings, List<Stop> stopped) {
         .put("maxBackoffMs", settings.maxBackoffMs())
         .put("deliveryLimit", settings.deliveryLimit().orElse(null))
         .put("deadLetterTopic", settings.deadLetterTopic().orElse(null))
+        .put("deadLetterProblem", settings.deadLetterProblem().orElse(null))
         .put("copiesDeadLetters", settings.copiesDeadLetters());
   }
 }

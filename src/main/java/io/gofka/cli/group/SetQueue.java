@@ -3,12 +3,14 @@ package io.gofka.cli.group;
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_KEY_ORDER;
+import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS;
 import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
 import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
 import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.ProgramFile;
 import io.gofka.cli.text.PositionText;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
@@ -17,7 +19,7 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.NewTopic;
 import io.gofka.client.value.Place;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.SettingValues;
+import io.gofka.common.Units;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.queue.QueueAdmin;
 import io.gofka.tools.queue.QueueSettings;
@@ -47,6 +49,8 @@ import picocli.CommandLine.Parameters;
       "  gofka groups set-queue workers --from earliest --key-order --backoff 10s"
     })
 final class SetQueue implements Callable<Integer> {
+  private static final int LOWEST_DELIVERY_LIMIT = 2;
+
   @Mixin private ClientConnection connection;
 
   @Parameters(paramLabel = "GROUP", description = "Name of the share group.")
@@ -76,7 +80,7 @@ final class SetQueue implements Callable<Integer> {
   @Option(
       names = "--delivery-limit",
       paramLabel = "N",
-      description = "Give a record up after N deliveries.")
+      description = "Give a record up after N deliveries; at least 2.")
   private Integer deliveryLimit;
 
   @Option(
@@ -92,16 +96,31 @@ final class SetQueue implements Callable<Integer> {
     return connection.use(
         kafka -> {
           ConfigResource resource = ConfigResource.group(group);
-          refuseOtherType(kafka);
+          boolean exists = isShareGroup(kafka);
+          QueueAdmin admin = new QueueAdmin(kafka);
+          if (backoff != null) {
+            connection
+                .await(admin.settings(group))
+                .filter(before -> before.maxBackoffMs() > 0 && before.maxBackoffMs() < backoffMs())
+                .ifPresent(
+                    before ->
+                        settings.put(
+                            GOFKA_SHARE_RETRY_BACKOFF_MAX_MS.name(), Long.toString(backoffMs())));
+          }
           if (deadLetters != null) {
             // A refused setting must leave no topic behind.
             connection.await(Tools.of(kafka).settings().validate(resource, settings, List.of()));
             prepareDeadLetterTopic(kafka);
           }
-          Optional<QueueSettings> now =
-              connection.await(new QueueAdmin(kafka).change(group, settings));
+          Optional<QueueSettings> now = connection.await(admin.change(group, settings));
           List<String> lines = new ArrayList<>(List.of("Queue '" + group + "' is set up."));
           lines.addAll(new QueueReport(now, List.of()).lines());
+          if (!exists) {
+            lines.add(
+                "The group appears in "
+                    + ProgramFile.call("groups")
+                    + " when its first member joins.");
+          }
           connection.print(
               lines,
               JsonObject.of("group", group)
@@ -122,10 +141,14 @@ final class SetQueue implements Callable<Integer> {
       settings.put(GOFKA_SHARE_KEY_ORDER.name(), Boolean.toString(keyOrder));
     }
     if (backoff != null) {
-      String name = GOFKA_SHARE_RETRY_BACKOFF_MS.name();
-      settings.put(name, SettingValues.parse(name, backoff));
+      settings.put(GOFKA_SHARE_RETRY_BACKOFF_MS.name(), Long.toString(backoffMs()));
     }
     if (deliveryLimit != null) {
+      if (deliveryLimit < LOWEST_DELIVERY_LIMIT) {
+        throw connection.mistake(
+            "--delivery-limit takes a number from %s; not %s"
+                .formatted(LOWEST_DELIVERY_LIMIT, deliveryLimit));
+      }
       settings.put(SHARE_DELIVERY_COUNT_LIMIT.name(), deliveryLimit.toString());
     }
     if (deadLetters != null) {
@@ -137,6 +160,16 @@ final class SetQueue implements Callable<Integer> {
           "Give at least one of --from, --key-order, --backoff, --delivery-limit and --dead-letters");
     }
     return settings;
+  }
+
+  private long backoffMs() {
+    return (backoff.equals("0") ? Optional.of(0L) : Units.durationMs(backoff))
+        .orElseThrow(
+            () ->
+                connection.mistake(
+                    "--backoff takes 0, or a duration with its unit, such as 10s; not '"
+                        + backoff
+                        + "'"));
   }
 
   private String start() {
@@ -152,8 +185,10 @@ final class SetQueue implements Callable<Integer> {
             .formatted(from));
   }
 
-  /** The brokers would store the settings, and never apply them. */
-  private void refuseOtherType(Gofka kafka) {
+  /**
+   * Refuses a group of another type: the brokers would store the settings, and never apply them.
+   */
+  private boolean isShareGroup(Gofka kafka) {
     GroupDetails found =
         connection.await(
             kafka
@@ -170,6 +205,7 @@ final class SetQueue implements Callable<Integer> {
               .formatted(group, GroupReport.type(found)),
           ErrorCode.INCONSISTENT_GROUP_PROTOCOL.toString());
     }
+    return found != null;
   }
 
   private void prepareDeadLetterTopic(Gofka kafka) {
@@ -177,8 +213,7 @@ final class SetQueue implements Callable<Integer> {
     connection.await(
         kafka.admin().ensureTopic(NewTopic.of(deadLetters, 1).setting(allowed, "true")));
     ConfigResource topic = ConfigResource.topic(deadLetters);
-    var setting = connection.await(kafka.admin().settings(topic)).get(allowed);
-    if (setting == null || !setting.value().map(Boolean::valueOf).orElse(false)) {
+    if (!QueueAdmin.takesDeadLetters(connection.await(kafka.admin().settings(topic)))) {
       connection.await(kafka.admin().ensureSettings(topic, Map.of(allowed, "true")));
     }
   }

@@ -5,8 +5,10 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
+import io.gofka.client.Setting;
 import io.gofka.client.Topic;
 import io.gofka.client.connection.Call;
+import io.gofka.common.ErrorCode;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.StoppedPartition;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
@@ -26,6 +28,8 @@ public final class QueueAdmin {
    */
   public record Status(Optional<QueueSettings> settings, List<StoppedPartition> stopped) {}
 
+  private static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+
   private final Gofka kafka;
 
   public QueueAdmin(Gofka kafka) {
@@ -44,6 +48,11 @@ public final class QueueAdmin {
         .chain(() -> settings(group, changed));
   }
 
+  /** Empty if the user may not see them. */
+  public Uni<Optional<QueueSettings>> settings(String group) {
+    return settings(group, Map.of());
+  }
+
   private Uni<Optional<QueueSettings>> settings(String group, Map<String, String> changed) {
     return kafka
         .admin()
@@ -54,12 +63,47 @@ public final class QueueAdmin {
   }
 
   public Uni<Status> status(String group) {
-    return settings(group, Map.of())
+    return settings(group)
+        .chain(this::checkDeadLetterTopic)
         .chain(
             settings ->
                 settings.map(QueueSettings::keyOrder).orElse(true)
                     ? stopped(group).map(stopped -> new Status(settings, stopped))
                     : Uni.createFrom().item(new Status(settings, List.of())));
+  }
+
+  private Uni<Optional<QueueSettings>> checkDeadLetterTopic(Optional<QueueSettings> settings) {
+    Optional<String> topic = settings.flatMap(QueueSettings::deadLetterTopic);
+    if (topic.isEmpty()) {
+      return Uni.createFrom().item(settings);
+    }
+    QueueSettings known = settings.orElseThrow();
+    return kafka
+        .admin()
+        .settings(ConfigResource.topic(topic.get()))
+        .map(
+            all ->
+                takesDeadLetters(all)
+                    ? known
+                    : known.withDeadLetterProblem("lacks " + TAKES_DEAD_LETTERS + "=true"))
+        .onFailure(QueueAdmin::isUnknownTopic)
+        .recoverWithItem(known.withDeadLetterProblem("doesn't exist"))
+        .onFailure(GofkaException.class)
+        .recoverWithItem(known)
+        .map(Optional::of);
+  }
+
+  /** Whether a topic with these settings allows dead letters. */
+  public static boolean takesDeadLetters(Map<String, Setting> ofTopic) {
+    return Optional.ofNullable(ofTopic.get(TAKES_DEAD_LETTERS))
+        .flatMap(Setting::value)
+        .map(Boolean::valueOf)
+        .orElse(false);
+  }
+
+  private static boolean isUnknownTopic(Throwable cause) {
+    return cause instanceof GofkaException failure
+        && failure.code().equals(Optional.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.toString()));
   }
 
   /** Brokers that don't know the question answer without the field. */

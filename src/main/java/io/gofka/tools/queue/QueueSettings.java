@@ -15,6 +15,8 @@ import java.util.function.Function;
  * @param start the value of {@code share.auto.offset.reset}
  * @param deliveryLimit empty if only the brokers have that setting, as in Kafka 4.2
  * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
+ * @param deadLetterProblem why the dead-letter topic takes no letters, as in "doesn't exist"; empty
+ *     also if that isn't known
  */
 public record QueueSettings(
     String start,
@@ -23,7 +25,8 @@ public record QueueSettings(
     long maxBackoffMs,
     Optional<Integer> deliveryLimit,
     Optional<String> deadLetterTopic,
-    boolean copiesDeadLetters) {
+    boolean copiesDeadLetters,
+    Optional<String> deadLetterProblem) {
 
   /** Begins a start that lies an ISO 8601 duration back. */
   public static final String BY_DURATION = "by_duration:";
@@ -50,7 +53,20 @@ public record QueueSettings(
         value
             .apply("errors.deadletterqueue.copy.record.enable")
             .map(Boolean::valueOf)
-            .orElse(false));
+            .orElse(false),
+        Optional.empty());
+  }
+
+  QueueSettings withDeadLetterProblem(String problem) {
+    return new QueueSettings(
+        start,
+        keyOrder,
+        backoffMs,
+        maxBackoffMs,
+        deliveryLimit,
+        deadLetterTopic,
+        copiesDeadLetters,
+        Optional.of(problem));
   }
 
   /** For people: each setting's label with its value, in the order in which they are shown. */
@@ -67,6 +83,7 @@ public record QueueSettings(
         "Dead letters",
         deadLetterTopic
             .map(topic -> copiesDeadLetters ? topic : topic + ", without their records' content")
+            .map(text -> text + deadLetterProblem.map("; that topic "::concat).orElse(""))
             .orElse("none; records that are given up are dropped"));
     return words;
   }

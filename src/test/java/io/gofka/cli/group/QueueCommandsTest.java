@@ -77,7 +77,8 @@ class QueueCommandsTest {
             "Key order:    on",
             "Backoff:      10 seconds, doubling up to 15 minutes",
             "Deliveries:   at most 3",
-            "Dead letters: dlq.mail"),
+            "Dead letters: dlq.mail",
+            "The group appears in 'gofka groups' when its first member joins."),
         gofka(
                 0,
                 "groups set-queue mail --from 1h --key-order --backoff 10s --delivery-limit 3"
@@ -95,10 +96,21 @@ class QueueCommandsTest {
     letters.assign(List.of(new TopicPartition("dlq.mail", 0)));
     assertEquals("ann", letters.poll(LIMIT).iterator().next().key());
 
-    gofka(0, "groups set-queue mail --no-key-order");
+    assertFalse(gofka(0, "groups set-queue mail --no-key-order").contains("first member"));
     String shown = gofka(0, "groups mail");
     assertHas("Key order:    off", shown);
     assertHas("Deliveries:   at most 3", shown);
+    assertFalse(shown.contains("that topic"), shown);
+
+    gofka(0, "configs set group mail errors.deadletterqueue.topic.name=dlq.other");
+    assertHas("dlq.other; that topic doesn't exist", gofka(0, "groups mail"));
+    gofka(0, "topics create dlq.other");
+    assertHas("dlq.other; that topic lacks errors.", gofka(0, "groups mail"));
+  }
+
+  @Test
+  void backoffAboveTheLongestPauseRaisesThatPause() {
+    assertHas("1 hour, doubling up to 1 hour", gofka(0, "groups set-queue slow --backoff 1h"));
   }
 
   @Test
@@ -112,6 +124,8 @@ class QueueCommandsTest {
   void mistakesAreRefusedAndLeaveNothing() throws Exception {
     assertHas("at least one of", gofka(2, "groups set-queue wrong"));
     assertHas("gofka groups reset", gofka(2, "groups set-queue wrong --from 4711"));
+    assertHas("with its unit", gofka(2, "groups set-queue wrong --backoff 10"));
+    assertHas("from 2", gofka(2, "groups set-queue wrong --delivery-limit 1"));
     assertHas("'dlq.'", gofka(1, "groups set-queue wrong --dead-letters letters"));
     assertFalse(NODE.admin().listTopics().names().get().contains("letters"));
     assertHas("or --filter", gofka(2, "consume jobs --queue wrong --filter offset=1"));

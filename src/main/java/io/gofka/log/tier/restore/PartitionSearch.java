@@ -313,12 +313,12 @@ final class PartitionSearch {
 
   private Optional<StoredPiece> lastPiece(
       PieceChain chain, History history, Optional<ReadManifest> newest) {
-    List<StoredPiece> later =
+    List<StoredPiece> whole =
         chain.stored().stream()
             .filter(StoredPiece::isWhole)
             .filter(stored -> stored.key().generation() <= maxGeneration)
-            .filter(stored -> newest.stream().allMatch(read -> follows(stored, read)))
             .toList();
+    List<StoredPiece> later = newest.map(read -> following(whole, read, history)).orElse(whole);
     hasOtherHistory |= later.stream().anyMatch(stored -> !history.includes(stored.mark()));
     Set<ObjectKey> overtaken = overtaken(later, history);
     return later.stream()
@@ -345,10 +345,17 @@ final class PartitionSearch {
     return keys;
   }
 
-  private static boolean follows(StoredPiece stored, ReadManifest read) {
-    boolean isReplacing = replaces(stored.key(), read);
-    long keptEnd = isReplacing ? committedEnd(read) : read.manifest().endOffset();
-    return (isReplacing || stored.key().generation() > read.key().generation())
+  private static List<StoredPiece> following(
+      List<StoredPiece> pieces, ReadManifest read, History history) {
+    boolean isReplaced =
+        pieces.stream().anyMatch(it -> replaces(it.key(), read) && history.includes(it.mark()));
+    return pieces.stream().filter(stored -> follows(stored, read, isReplaced)).toList();
+  }
+
+  private static boolean follows(StoredPiece stored, ReadManifest read, boolean isReplaced) {
+    boolean isOfSuccessor = isReplaced && stored.key().leaderEpoch() > read.key().leaderEpoch();
+    long keptEnd = isOfSuccessor ? committedEnd(read) : read.manifest().endOffset();
+    return (stored.key().generation() > read.key().generation() || replaces(stored.key(), read))
         && stored.piece().endOffset() > keptEnd
         && roundOf(stored.mark()) >= read.round();
   }

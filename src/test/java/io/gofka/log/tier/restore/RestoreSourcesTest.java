@@ -68,6 +68,7 @@ class RestoreSourcesTest {
     private final List<List<Piece>> partitions = List.of(new ArrayList<>(), new ArrayList<>());
     private int[] generations = new int[2];
     private int leaderEpoch;
+    private int pieceRecords = 10;
     private Lineage lineage = Lineage.EMPTY;
     private Optional<Mark> mark = Optional.empty();
 
@@ -117,7 +118,9 @@ class RestoreSourcesTest {
       ObjectKey key = key(partition, generations[partition] + 1, Kind.LOG);
       var meta =
           new PieceMeta(
-              List.of(new PieceMeta.Chunk(base + 10, 0, 10, 0, run)), List.of(), new byte[0]);
+              List.of(new PieceMeta.Chunk(base + pieceRecords, 0, 10, 0, run)),
+              List.of(),
+              new byte[0]);
       if (mark.isPresent()) {
         Optional<Piece> previous = pieces.stream().limit(index).reduce((a, b) -> b);
         meta = meta.with(PieceOrigin.of(mark.get(), meta.piece(key, base, 0), 0, previous));
@@ -132,9 +135,8 @@ class RestoreSourcesTest {
     void putManifest(int partition) {
       List<Piece> pieces = partitions.get(partition);
       ObjectKey key = key(partition, ++generations[partition], Kind.MANIFEST);
-      bucket.put(
-          key.toString(),
-          new Manifest(CLICKS, 0, pieces.size() * 10L, 0, pieces, mark).encode(key));
+      long endOffset = pieces.stream().mapToLong(Piece::endOffset).max().orElse(0);
+      bucket.put(key.toString(), new Manifest(CLICKS, 0, endOffset, 0, pieces, mark).encode(key));
     }
 
     /** In partition 0. */
@@ -364,6 +366,22 @@ class RestoreSourcesTest {
     assertEquals(
         original.key(0, 2, Kind.MANIFEST).toString(),
         plan().command().partitions().get(0).manifest());
+  }
+
+  @Test
+  void allUploadsOfTheSuccessorAreTakenAlthoughTheReplacedLeaderUploadedMore() {
+    original.round();
+    original.upload(0, 1);
+    original.pieceRecords = 30;
+    original.upload(0, 1);
+    original.pieceRecords = 10;
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, 1);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2, 3);
+
+    assertEquals("0-30 of 1", taken(plan()));
   }
 
   /** With offsets 15 to 29, ten seconds ago. The fourth upload was never committed. */

@@ -61,7 +61,9 @@ public final class Channels {
    * arrived bytes are handled, and would not release them when the connection ends.
    */
   public static Future<Void> write(NetSocket socket, ByteBuf bytes) {
-    PromiseInternal<Void> written = ((ConnectionBase) socket).context().promise();
+    ConnectionBase connection = (ConnectionBase) socket;
+    connection.reportBytesWritten(bytes.readableBytes());
+    PromiseInternal<Void> written = connection.context().promise();
     var unused = handlerContext(socket).writeAndFlush(bytes).addListener(written);
     return written.future();
   }

@@ -87,7 +87,7 @@ final class LogAppender {
 
       @Override
       public void discard() {
-        begun = log.mayHaveFolder();
+        begun = log.ownsFolder();
       }
     };
   }

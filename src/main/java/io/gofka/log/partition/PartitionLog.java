@@ -429,12 +429,13 @@ public final class PartitionLog {
     if (!ownsFolder && PartitionMetadata.mayBeOfAnotherTopic(disk, folder, partition)) {
       throw new IOException(folder + " has files of another topic; a restart sets them aside");
     }
+    disk.createFolder(folder);
     ownsFolder = true;
-    PartitionMetadata.createFolderUnsynced(disk, folder, partition);
+    PartitionMetadata.writeUnsynced(disk, folder, partition);
   }
 
-  /** Whether {@link #makeFolder} has begun to write. */
-  boolean mayHaveFolder() {
+  /** Whether {@link #makeFolder} has created the folder, even if it has failed afterwards. */
+  boolean ownsFolder() {
     return ownsFolder;
   }
 

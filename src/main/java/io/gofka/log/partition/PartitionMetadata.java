@@ -93,12 +93,11 @@ public final class PartitionMetadata {
   }
 
   /**
-   * Creates a partition's folder, and waits for no sync. A file system's journal keeps the order of
-   * new names, but not of new contents. So the topic id is in a name too, before any segment is.
+   * Marks a partition's new folder, and waits for no sync. A file system's journal keeps the order
+   * of new names, but not of new contents. So the topic id is in a name too, before any segment is.
    */
-  static void createFolderUnsynced(Disk disk, String folder, TopicIdPartition partition)
+  static void writeUnsynced(Disk disk, String folder, TopicIdPartition partition)
       throws IOException {
-    disk.createFolder(folder);
     disk.write(LogFiles.in(folder, ownerFile(partition)), new byte[0]);
     disk.write(LogFiles.in(folder, LogFiles.PARTITION_METADATA), encode(partition));
   }

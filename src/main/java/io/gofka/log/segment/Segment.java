@@ -546,6 +546,11 @@ public final class Segment {
 
   // ---- verification
 
+  /** Whether a verification of this age is too old to serve bytes. */
+  public static boolean isVerificationExpired(long ageMs) {
+    return ageMs >= VerifiedRanges.VALID_MS;
+  }
+
   /** A worker is going to load and verify these bytes. */
   public void beginVerification(int from, int to, long nowMs) {
     verified.begin(from, to, nowMs);
@@ -562,9 +567,9 @@ public final class Segment {
    * @param spans what it has found
    */
   public void endVerification(int from, int to, List<Span> spans, long nowMs) {
-    verified.end(from, to);
+    boolean isShared = verified.end(from, to);
     for (Span span : spans) {
-      if (span.isIntact()) {
+      if (span.isIntact() && isShared) {
         verified.add(span.from(), span.to(), nowMs);
       } else {
         verified.remove(span.from(), span.to());
@@ -589,13 +594,13 @@ public final class Segment {
       int end = position + length;
       int reach = (int) Math.min(Integer.MAX_VALUE, (long) end + KERNEL_READ_AHEAD_BYTES);
       if (verified.overlap(end, reach, nowMs) && !file().isResident(position, length)) {
-        verified.remove(position, reach);
+        verified.invalidate(position, reach);
       }
       return false;
     }
     boolean isResident = file().isResident(position, length);
     if (!isResident) {
-      verified.clear();
+      verified.invalidate(0, Integer.MAX_VALUE);
     }
     return isResident;
   }

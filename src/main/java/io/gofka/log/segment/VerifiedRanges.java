@@ -44,9 +44,13 @@ final class VerifiedRanges {
     append(running, new Range(from, to, nowMs));
   }
 
-  /** The worker has ended. A verification that fails without this call expires. */
-  void end(int from, int to) {
-    running.removeIf(range -> range.from == from && range.to == to);
+  /**
+   * The worker has ended. A verification that fails without this call expires.
+   *
+   * @return whether the result may be shared
+   */
+  boolean end(int from, int to) {
+    return running.removeIf(range -> range.from == from && range.to == to);
   }
 
   boolean isRunning(int from, int to, long nowMs) {
@@ -103,7 +107,14 @@ final class VerifiedRanges {
   }
 
   boolean overlap(int from, int to, long nowMs) {
-    return ranges.stream().anyMatch(range -> range.overlaps(from, to) && range.isValid(nowMs));
+    return isRunning(from, to, nowMs)
+        || ranges.stream().anyMatch(range -> range.overlaps(from, to) && range.isValid(nowMs));
+  }
+
+  /** The kernel may read these bytes again, even after a running verification has seen them. */
+  void invalidate(int from, int to) {
+    remove(from, to);
+    running.removeIf(range -> range.overlaps(from, to));
   }
 
   /** Removes these bytes. Of a range that reaches beyond them, the rest stays. */

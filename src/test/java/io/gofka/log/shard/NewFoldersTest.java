@@ -19,6 +19,7 @@ import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.support.Seeds;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -36,9 +37,16 @@ class NewFoldersTest {
     final MemoryDisk memory = new MemoryDisk();
     final FaultyDisk faulty = new FaultyDisk(memory, "memory");
     final StoppingDisk stopping = new StoppingDisk(faulty);
+    final List<String> created = new ArrayList<>();
     final ShardFixture fixture =
         new ShardFixture(
             new ForwardingDisk(stopping) {
+              @Override
+              public void createFolder(String name) throws IOException {
+                super.createFolder(name);
+                created.add(name);
+              }
+
               /** As a real disk answers after an I/O error. */
               @Override
               public boolean isFolder(String name) {
@@ -119,7 +127,7 @@ class NewFoldersTest {
     }
   }
 
-  /** A log that forgot its folder would get a second folder when it moves to another directory. */
+  /** A move to another directory depends on whether the log has a folder. */
   @Test
   void diskFaultAtAnyStepIsLeftToTheFirstAppend() throws IOException {
     boolean met = true;
@@ -133,8 +141,8 @@ class NewFoldersTest {
       broker.faulty.heal();
       broker.hidesFolders = false;
       for (int i = 0; i < PARTITIONS; i++) {
-        boolean hasFolder = broker.memory.isFolder(TOPIC.partition(i).toString());
-        assertTrue(!hasFolder || broker.fixture.log(TOPIC.partition(i)).isOnDisk());
+        boolean hasFolder = broker.created.contains(TOPIC.partition(i).toString());
+        assertEquals(hasFolder, broker.fixture.log(TOPIC.partition(i)).isOnDisk());
       }
       broker.assertWritable(TOPIC);
     }

@@ -513,6 +513,7 @@ public final class ShardReads {
   private void prepare(ActiveRead read, List<Preparation> needed, int preparations) {
     active.put(read.request().readId(), read);
     List<Runnable> failed = new ArrayList<>();
+    boolean isLast = preparations + 1 == MAX_PREPARATIONS;
     work.unordered(
         () -> {
           List<Runnable> results = new ArrayList<>();
@@ -521,7 +522,7 @@ public final class ShardReads {
             try {
               ReadPreparation.Result result = preparation.work().run();
               long verifiedAtMs = loop.nowMs(); // The next partition's read may take long.
-              results.add(() -> onPrepared(read, preparation, result, verifiedAtMs));
+              results.add(() -> onPrepared(read, preparation, result, verifiedAtMs, isLast));
             } catch (IOException failure) {
               failed.add(
                   () -> {
@@ -544,8 +545,15 @@ public final class ShardReads {
   }
 
   private void onPrepared(
-      ActiveRead read, Preparation done, ReadPreparation.Result result, long verifiedAtMs) {
+      ActiveRead read,
+      Preparation done,
+      ReadPreparation.Result result,
+      long verifiedAtMs,
+      boolean isLast) {
     done.work().apply(result, failures, verifiedAtMs);
+    if (!isLast && Segment.isVerificationExpired(loop.nowMs() - verifiedAtMs)) {
+      return; // The next preparation verifies the bytes again.
+    }
     long readableEnd = result.readableEnd(done.read().fetchOffset());
     done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range, readableEnd));
   }

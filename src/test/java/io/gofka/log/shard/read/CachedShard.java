@@ -58,7 +58,7 @@ final class CachedShard {
 
   private final Map<String, BitSet> evictedPages = new HashMap<>();
   private final Set<String> unreadableFiles = new HashSet<>();
-  private final Map<String, Long> delaysMs = new HashMap<>();
+  private final Map<String, Runnable> events = new HashMap<>();
   private boolean hidesResidence;
 
   CachedShard(Path directory) throws IOException {
@@ -115,9 +115,9 @@ final class CachedShard {
     unreadableFiles.add(LogFiles.segment(partition.toString(), 0));
   }
 
-  /** The next read of the partition takes this time. */
-  void delayRead(TopicIdPartition partition, long durationMs) {
-    delaysMs.put(LogFiles.segment(partition.toString(), 0), durationMs);
+  /** The event happens when the partition is next read. */
+  void beforeRead(TopicIdPartition partition, Runnable event) {
+    events.put(LogFiles.segment(partition.toString(), 0), event);
   }
 
   /** As on Windows. */
@@ -199,8 +199,8 @@ final class CachedShard {
       if (unreadableFiles.contains(name)) {
         throw new IOException("Input/output error");
       }
-      if (delaysMs.containsKey(name)) {
-        host.elapse(delaysMs.remove(name));
+      if (events.containsKey(name)) {
+        events.remove(name).run();
       }
       if (host.isOnWorker()) {
         counts.bytesReadByWorkers += target.remaining();

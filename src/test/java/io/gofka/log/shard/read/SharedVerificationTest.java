@@ -10,6 +10,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.ReadResult;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -38,10 +39,12 @@ class SharedVerificationTest {
     damage(partition);
   }
 
-  private void damage(TopicIdPartition damaged) throws IOException {
+  private void damage(TopicIdPartition damaged) {
     Path segment = directory.resolve(LogFiles.segment(damaged.toString(), 0));
     try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap(new byte[] {1}), (long) DAMAGED * BATCH_BYTES + BATCH_BYTES / 2);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
   }
 
@@ -80,7 +83,7 @@ class SharedVerificationTest {
   }
 
   @Test
-  void recordsThatTheKernelLoadsAheadOfUnverifiedRecordsAreVerifiedAgain() throws IOException {
+  void recordsThatTheKernelLoadsAheadOfUnverifiedRecordsAreVerifiedAgain() {
     TopicIdPartition other = shard.fill("other", BATCHES);
     shard.evictLater();
     shard.consume(other, 20, BATCHES);
@@ -92,14 +95,38 @@ class SharedVerificationTest {
   }
 
   @Test
-  void slowReadOfAnotherPartitionDoesNotProlongAVerification() throws IOException {
+  void recordsAreVerifiedAgainAfterASlowReadOfAnotherPartition() {
     TopicIdPartition first = shard.fill("first", BATCHES);
+    List<ReadResult> answer = beginFetchWithSlowPartition(first, () -> shard.host.elapse(5_000));
+    assertRefused(answer);
+  }
+
+  @Test
+  void runningVerificationIsNotSharedAfterTheKernelHasReadItsRecordsAgain() {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    beginFetchWithSlowPartition(
+        first,
+        () -> {
+          shard.evict();
+          shard.beginFetch(List.of(CachedShard.read(first, DAMAGED - 20)), MIB);
+          shard.reload(first, (DAMAGED - 10) * BATCH_BYTES);
+        });
+    shard.host.runAll();
+    assertRefused(shard.beginFetch(List.of(CachedShard.read(first, DAMAGED)), MIB));
+  }
+
+  /** The first partition is damaged after its verification, while the worker reads the second. */
+  private List<ReadResult> beginFetchWithSlowPartition(TopicIdPartition first, Runnable meanwhile) {
     TopicIdPartition slow = shard.fill("slow", 1);
     shard.evictLater();
-    shard.delayRead(slow, 5_000);
-    shard.fetch(List.of(CachedShard.read(first, DAMAGED), CachedShard.read(slow, 0)), 4 * MIB);
-    damage(first);
-    assertRefused(shard.beginFetch(List.of(CachedShard.read(first, DAMAGED)), MIB));
+    shard.beforeRead(
+        slow,
+        () -> {
+          damage(first);
+          meanwhile.run();
+        });
+    return shard.beginFetch(
+        List.of(CachedShard.read(first, DAMAGED), CachedShard.read(slow, 0)), 4 * MIB);
   }
 
   @Test

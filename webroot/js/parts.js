@@ -164,3 +164,6 @@ export function toast(text) {
   clearTimeout(toastTimer);
   toastTimer = setTimeout(() => box.remove(), 3000);
 }
+
+/** A name that wraps after its dots. */
+export const breakable = name => name.split(/(?<=\.)/).map(part => html`${part}<wbr>`);

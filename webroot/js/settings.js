@@ -5,7 +5,7 @@ import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { call } from './feed.js';
 import { plural } from './format.js';
 import { gap } from './gaps.js';
-import { note, sentences, toast } from './parts.js';
+import { breakable, note, sentences, toast } from './parts.js';
 import { readable, written } from './units.js';
 
 const names = {
@@ -78,7 +78,7 @@ export class Settings {
   #row(one) {
     const title = names[one.name] ?? tierNames[one.name], label = title ?? one.name, own = one.source === 'OWN';
     const source = own && this.#kind === 'broker' ? `set for ${this.#label}` : sources[one.source];
-    return html`<tr title=${one.about}><td>${title ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
+    return html`<tr title=${one.about}><td>${title ? html`<b>${label}</b><code>${breakable(one.name)}</code>` : html`<code>${breakable(one.name)}</code>`}</td>
       <td>${one.readOnly || one.mirrored ? html`<span class="fixed">${this.#text(one, one.value)}</span> <span class="small quiet">${one.readOnly ? 'read-only' : nothing}</span>` : html`<label class="field ${this.#draft.has(one.name) ? 'edited' : ''}">${this.#control(one, label)}</label>`}
         ${own && this.#kind === 'broker' ? html`<button class="btn bare tiny back" type="button" aria-label=${`Unset ${one.name}`} @click=${() => this.#edit(one, undefined)}>Unset</button>` : nothing}</td>
       <td class="small quiet wide">${one.mirrored ? 'set by the mirror' : own && this.#kind === 'topic' ? html`default: ${one.standard === undefined ? 'unknown' : readable(one.name, one.standard) || 'none'}<br>${source}

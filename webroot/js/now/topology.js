@@ -4,7 +4,7 @@ import { chaos, remaining } from '../dock.js';
 import { now } from '../feed.js';
 import { ago, count, plural, short, size } from '../format.js';
 import { gap, isRestricted } from '../gaps.js';
-import { css, empty, manual, ring, state } from '../parts.js';
+import { breakable, css, empty, manual, ring, state } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { openMenu } from '../menu.js';
 import { shellCommand } from '../shell-command.js';
@@ -24,9 +24,6 @@ const cell = (topic, index, letter) => html`<span class="cell ${copies[letter][0
 
 /** Topics keep their places when one is created or deleted. */
 const byName = topics => Object.entries(topics).sort(([a], [b]) => (a < b ? -1 : 1));
-
-/** A long name wraps after a dot. */
-const breakable = name => name.split(/(?<=\.)/).map(part => html`${part}<wbr>`);
 
 function topicMap(name, topic) {
   if (topic.cells !== undefined) return html`<div><h3>${breakable(name)}</h3><div class="cells">${[...topic.cells].map((letter, index) => cell(name, index, letter))}</div></div>`;

@@ -31,14 +31,14 @@ public record PartitionCount(int own, int internal) {
     return own + internal;
   }
 
-  /** Such as {@code 8 partitions}, {@code 8 partitions and 17 internal ones}. */
+  /** Such as {@code 8 partitions}, {@code 8 partitions and 17 internal partitions}. */
   public String text() {
     if (internal == 0) {
       return counted(own, "partition");
     }
     return own == 0
         ? counted(internal, "internal partition")
-        : counted(own, "partition") + " and " + counted(internal, "internal one");
+        : counted(own, "partition") + " and " + counted(internal, "internal partition");
   }
 
   /** For a table: {@code 8}, or {@code 8+17} with internal ones. */

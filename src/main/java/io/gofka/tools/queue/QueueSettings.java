@@ -84,7 +84,7 @@ public record QueueSettings(
         deadLetterTopic
             .map(topic -> copiesDeadLetters ? topic : topic + ", without their records' content")
             .map(text -> text + deadLetterProblem.map("; that topic "::concat).orElse(""))
-            .orElse("none; records that are given up are dropped"));
+            .orElse("none; rejected records, and records at the delivery limit, are dropped"));
     return words;
   }
 

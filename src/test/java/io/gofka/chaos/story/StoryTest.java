@@ -120,7 +120,7 @@ class StoryTest {
     playKill(20);
     assertEquals(
         List.of(
-            "0.0 Broker 2 was killed, by you. It led 8 partitions and 17 internal ones.",
+            "0.0 Broker 2 was killed, by you. It led 8 partitions and 17 internal partitions.",
             "0.7 Producers wait for the acknowledgement of some records.",
             "1.0 Controller 101 fenced broker 2.",
             "1.0 Brokers 1 and 3 lead 4 more partitions each.",
@@ -243,7 +243,7 @@ class StoryTest {
              "rest": "The timeline shows how the cluster reacts.",
              "lines": {
                "1": {"at": 0, "level": "fault",
-                     "text": "Broker 2 was killed, by you. It led 8 partitions and 17 internal ones."},
+                     "text": "Broker 2 was killed, by you. It led 8 partitions and 17 internal partitions."},
                "2": {"at": 500, "level": "warn", "text": "Broker 2 is fenced."},
                "3": {"at": 500, "level": "info", "text": "Broker 2 starts again."},
                "4": {"at": 500, "level": "fault", "text": "Broker 3 was killed, by you."}},
@@ -387,7 +387,8 @@ class StoryTest {
     passUntil(80);
     assertEquals(Story.Outcome.RECOVERED, story.outcome());
     assertFalse(json().getString("said").contains("recovered"));
-    assertTrue(json().encode().contains("are not back for 8 partitions and 17 internal ones"));
+    assertTrue(
+        json().encode().contains("are not back for 8 partitions and 17 internal partitions"));
   }
 
   @Test

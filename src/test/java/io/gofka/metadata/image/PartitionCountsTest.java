@@ -11,7 +11,7 @@ class PartitionCountsTest {
     PartitionCount offsets = PartitionCount.one(TopicImage.CONSUMER_OFFSETS);
     assertEquals("1 internal partition", offsets.text());
     assertEquals(
-        "1 partition and 1 internal one", PartitionCount.one("__mine").plus(offsets).text());
+        "1 partition and 1 internal partition", PartitionCount.one("__mine").plus(offsets).text());
     assertEquals("1,200 partitions", new PartitionCount(1_200, 0).text());
     assertEquals("8+17", new PartitionCount(8, 17).cell());
   }

@@ -12,6 +12,9 @@ import { rights } from '../rights.js';
 const CLASS = 'connector.class';
 const HIDDEN = '(hidden)';
 
+/** A value with a hidden part can only be kept, or be replaced as a whole. */
+const isMasked = value => value?.includes(HIDDEN);
+
 /** These have controls of their own. */
 const isOwn = name => name === 'name' || name === CLASS;
 
@@ -106,7 +109,7 @@ export function open({ connector }) {
   }
 
   const edit = name => event => {
-    draft.set(name, event.target.value || (before.get(name) === HIDDEN ? HIDDEN : ''));
+    draft.set(name, event.target.value || (isMasked(before.get(name)) ? before.get(name) : ''));
     failure = '';
   };
 
@@ -120,8 +123,10 @@ export function open({ connector }) {
   };
 
   function setting(each, id) {
-    const isKept = draft.get(each.name) === HIDDEN;
-    const value = isKept ? '' : (draft.get(each.name) ?? '');
+    const drafted = draft.get(each.name) ?? '';
+    const isKept = isMasked(drafted);
+    const value = isKept ? '' : drafted;
+    const kept = drafted === HIDDEN ? 'hidden, and unchanged' : drafted;
     const errors = hasTried || value ? each.errors : [];
     const isMissing = each.errors.length && !errors.length;
     const hint = each.byDefault ?? (isMissing ? 'required' : nothing);
@@ -130,6 +135,7 @@ export function open({ connector }) {
         ? html`<textarea
             rows="3"
             spellcheck="false"
+            placeholder=${isKept ? kept : hint}
             aria-describedby=${id}
             .value=${value}
             @input=${edit(each.name)}
@@ -139,7 +145,7 @@ export function open({ connector }) {
             autocomplete=${each.isSecret ? 'new-password' : 'off'}
             spellcheck="false"
             list=${each.choices.length ? `${id}-choices` : nothing}
-            placeholder=${isKept ? 'hidden, and unchanged' : hint}
+            placeholder=${isKept ? kept : hint}
             aria-invalid=${errors.length > 0}
             aria-describedby=${id}
             .value=${value}

@@ -71,7 +71,9 @@ function summary(run) {
     run.rest && !run.going && `The count ends before offset ${count(offset)} of partition ${partition}.`,
     run.rest && isFull(run) && 'The page keeps no more values. Choose another field, or use gofka consume --count-by.',
     run.rows.size > SHOWN_ROWS && `The ${SHOWN_ROWS} most frequent values are shown.`,
-    run.rows.size === 1 && run.rows.has('null') && 'No record has this field. A record’s details list its fields.',
+    run.rows.size === 1 &&
+      run.rows.has('null') &&
+      'The field is missing or null in every record. A record’s details list its fields.',
     run.leftOut,
     run.undecoded && `Some records were searched and counted as bytes. ${run.undecoded}`,
   ]

@@ -2,6 +2,7 @@ package io.gofka.cli.connect;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.login.ConnectLogin;
+import io.gofka.common.ShellCommand;
 import io.gofka.tools.connect.ConnectAddress;
 import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
@@ -17,5 +18,15 @@ public final class ConnectOptions {
     return connection
         .checked(() -> connection.connect().address())
         .map(address -> address.withTimeout(connection.timeout()));
+  }
+
+  /** A command for the same workers and brokers. The login in a URL isn't repeated. */
+  static ShellCommand addedTo(ShellCommand command, ClientConnection connection) {
+    ShellCommand workers =
+        connection
+            .option("--connect")
+            .map(urls -> ShellCommand.option("--connect", urls.replaceAll("://[^,]*@", "://")))
+            .orElse(ShellCommand.NONE);
+    return command.followedBy(workers).followedBy(connection.clusterOptions());
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.cli.connect;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.common.ShellCommand;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.connect.ConnectAddress;
 import io.gofka.tools.connect.Connectors;
@@ -29,6 +30,15 @@ abstract class ConnectorAction implements Callable<Integer> {
                         "No worker of Kafka Connect is named. Give its URL with --connect, or save"
                             + " the URL in a profile"));
     return connection.administer(tools -> run(new Connectors(tools.vertx(), address), tools));
+  }
+
+  /** Tells of a change after which tasks start. Workers answer before they know the outcome. */
+  final int started(String connector, String sentence) {
+    return done(
+        connector,
+        sentence
+            + " This only starts its tasks, which can still fail. To see whether they run: "
+            + ConnectOptions.addedTo(ShellCommand.of("gofka connectors"), connection));
   }
 
   /** Tells of a change. */

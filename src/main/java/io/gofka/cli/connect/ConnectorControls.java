@@ -77,7 +77,8 @@ abstract class ConnectorControls extends ConnectorAction {
       connection.nameProfile();
       var restarted =
           await(connectors.restart(name, all ? Connector::instances : Connector::failed));
-      return done(name, Connectors.restarted(name, restarted));
+      String sentence = Connectors.restarted(name, restarted);
+      return restarted.isEmpty() ? done(name, sentence) : started(name, sentence);
     }
   }
 

@@ -109,19 +109,14 @@ record ConnectorReport(ClientConnection connection, Overview overview) {
     Headline headline = overview.headline();
     connection.out().println(headline.text());
     if (headline.level() == Level.BAD) {
-      ShellCommand restart =
-          ShellCommand.of("gofka connectors restart %s", headline.connector().orElseThrow());
-      // A URL with a login isn't repeated.
-      ShellCommand workers =
-          connection
-              .option("--connect")
-              .map(urls -> ShellCommand.option("--connect", urls.replaceAll("://[^,]*@", "://")))
-              .orElse(ShellCommand.NONE);
-      connection
-          .out()
-          .println(
-              "Remove the cause, then run: "
-                  + restart.followedBy(workers).followedBy(connection.clusterOptions()));
+      ConnectorRow row = overview.rows().get(0);
+      PrintWriter out = connection.out();
+      row.deadLetters()
+          .ifPresent(
+              topic ->
+                  out.println(row.name() + " writes its dead letters to topic " + topic + "."));
+      ShellCommand restart = ShellCommand.of("gofka connectors restart %s", row.name());
+      out.println("Remove the cause, then run: " + ConnectOptions.addedTo(restart, connection));
     }
   }
 
@@ -138,7 +133,8 @@ record ConnectorReport(ClientConnection connection, Overview overview) {
     connection.out().println("%-14s%s".formatted(name + ":", value));
   }
 
-  private static String lag(ConnectorRow row) {
+  private String lag(ConnectorRow row) {
+    String unknown = overview.lags().problem().isPresent() ? "?" : "? (no commit found)";
     return row.lag()
         .map(
             lag ->
@@ -147,6 +143,6 @@ record ConnectorReport(ClientConnection connection, Overview overview) {
                     : Ages.text(Duration.ofMillis(lag.ms()))
                         + ", "
                         + Counts.of(lag.records(), "offset"))
-        .orElse(row.type().equals("sink") ? "?" : "-");
+        .orElse(row.type().equals("sink") ? unknown : "-");
   }
 }

@@ -11,6 +11,7 @@ import io.gofka.tools.connect.ConnectorFile;
 import io.gofka.tools.connect.ConnectorSecrets;
 import io.gofka.tools.connect.Connectors;
 import io.gofka.tools.connect.SettingsChange;
+import io.gofka.tools.connect.SettingsCheck;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -31,18 +32,17 @@ abstract class ConnectorSettings extends ConnectorAction {
   final int run(Connectors connectors, Tools tools) {
     SettingsChange change = change();
     String name = change.connector();
-    List<String> errors =
-        await(dryRun ? connectors.check(change) : connectors.save(change)).errors();
+    SettingsCheck check = await(dryRun ? connectors.check(change) : connectors.save(change));
+    check.misspelt(change.set().keySet()).forEach(connection::warn);
+    List<String> errors = check.errors();
     if (!errors.isEmpty()) {
       return connection.fail(
           CommandError.listing("CONNECT_INVALID", errors, PlanOptions.UNCHANGED));
     }
     connection.nameProfile();
-    return done(
-        name,
-        dryRun
-            ? "The settings of connector '" + name + "' are valid. " + PlanOptions.UNCHANGED
-            : change.savedSentence());
+    return dryRun
+        ? done(name, "The settings of connector '" + name + "' are valid. " + PlanOptions.UNCHANGED)
+        : started(name, change.savedSentence());
   }
 
   static Map<String, String> read(Path file) {

@@ -29,8 +29,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -135,8 +137,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
   /** A bundle has no records, which the message of a failed task can quote. */
   private List<Finding> checkConnect(Tools tools, ConnectAddress workers) {
-    Overview overview = RegistryOptions.await(new Connectors(tools.vertx(), workers).overview());
-    return ConnectCheck.of(bundleFile == null ? overview : overview.withoutMessages());
+    Duration limit = Collections.min(List.of(connection.timeout(), ConnectCheck.LIMIT));
+    var overview = new Connectors(tools.vertx(), workers.withTimeout(limit)).overview();
+    return RegistryOptions.await(
+        ConnectCheck.of(bundleFile == null ? overview : overview.map(Overview::withoutMessages)));
   }
 
   private ClusterFacts readFacts(Tools tools) {

@@ -27,6 +27,7 @@ import java.util.UUID;
  * @param quotas by the text of their entities
  * @param registry the settings of the whole schema registry
  * @param connectors the settings of each, with masked secrets
+ * @param workers the URLs of the Connect cluster that has the connectors
  */
 public record ClusterState(
     SortedMap<String, Topic> topics,
@@ -38,6 +39,7 @@ public record ClusterState(
     SortedMap<String, String> registry,
     SortedMap<String, Subject> schemas,
     SortedMap<String, SortedMap<String, String>> connectors,
+    List<String> workers,
     Dependents dependents,
     List<Gap> gaps) {
 

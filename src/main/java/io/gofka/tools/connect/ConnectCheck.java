@@ -3,9 +3,12 @@ package io.gofka.tools.connect;
 import io.gofka.common.Counts;
 import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
+import io.gofka.common.internals.Contexts;
 import io.gofka.tools.doctor.Cause;
 import io.gofka.tools.doctor.Check;
 import io.gofka.tools.doctor.Finding;
+import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,10 +17,19 @@ public final class ConnectCheck {
   private static final String ABOUT_WORKERS =
       "Check that each worker runs and reaches the brokers, and that its URL and login are right.";
 
+  /** Workers that hang must not hold up the findings about Kafka. */
+  public static final Duration LIMIT = Duration.ofSeconds(8);
+
   private ConnectCheck() {}
 
-  /** The worst findings first. */
-  public static List<Finding> of(Overview overview) {
+  /** The worst findings first. Never fails. */
+  public static Future<List<Finding>> of(Future<Overview> overview) {
+    return Contexts.timeout(overview, LIMIT.toMillis())
+        .map(ConnectCheck::findings)
+        .otherwise(unanswered());
+  }
+
+  private static List<Finding> findings(Overview overview) {
     if (overview.problem().isPresent()) {
       String text = overview.headline().text();
       return List.of(
@@ -58,7 +70,7 @@ public final class ConnectCheck {
     return findings.isEmpty() ? List.of(Finding.ok(Check.CONNECT, passed)) : findings;
   }
 
-  public static List<Finding> unanswered() {
+  private static List<Finding> unanswered() {
     return List.of(
         Finding.failure(
             Check.CONNECT,

@@ -52,6 +52,11 @@ public final class ConnectException extends RuntimeException {
     return cause instanceof ConnectException failure && !failure.isOfWorkers();
   }
 
+  /** Whether a worker has refused the request with these words. */
+  static boolean says(Throwable cause, String words) {
+    return isRefusal(cause) && cause.getMessage().contains(words);
+  }
+
   static ConnectException noConnector(String name) {
     return new ConnectException(Kind.NOT_FOUND, "There is no connector '" + name + "'.");
   }

@@ -43,7 +43,7 @@ public final class ConnectorSecrets {
   private static final List<Pattern> PARTS =
       List.of(
           Pattern.compile("(?s)(-----BEGIN [A-Z ]{0,20}PRIVATE KEY.*?(?:END [A-Z ]{0,40}-----|$))"),
-          Pattern.compile("://([^\\s/:@]{0,200}+:\\S{0,500}|[^\\s/@]{1,500}+)@"),
+          Pattern.compile("://([^\\s/:]{0,200}+:\\S{0,500}|[^\\s/@]{1,500}+)@"),
           Pattern.compile("(?i)jdbc:oracle:\\w{1,9}:(\\S{1,500})@"),
           Pattern.compile("(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{16,}+)"),
           Pattern.compile(
@@ -106,6 +106,11 @@ public final class ConnectorSecrets {
     return value.contains(HIDDEN);
   }
 
+  /** Whether a whole value is a reference to a config provider of the workers. */
+  public static boolean isReference(String value) {
+    return REFERENCE.matcher(value).matches();
+  }
+
   static boolean isSecretName(String name) {
     return NAME.matcher(name).find();
   }
@@ -124,7 +129,7 @@ public final class ConnectorSecrets {
   private boolean isWhollySecret(String name, String value) {
     return (declared.contains(name) || isSecretName(name))
         && !value.isEmpty()
-        && !REFERENCE.matcher(value).matches();
+        && !isReference(value);
   }
 
   /** A worker's message or trace without the secrets. */
@@ -206,8 +211,15 @@ public final class ConnectorSecrets {
     char before = name == 0 ? ' ' : text.charAt(name - 1);
     String value = found.group(1);
     boolean isQuoted = value.matches("(?s)\".*\"|'.*'|\\{.*}");
-    int length =
-        isQuoted || "?&;".indexOf(before) < 0 ? -1 : value.indexOf(before == ';' ? ';' : '&');
+    if (before == ';' && !isQuoted) {
+      // Between semicolons, a value may have spaces.
+      int end = found.start(1);
+      while (end < text.length() && ";\n".indexOf(text.charAt(end)) < 0) {
+        end++;
+      }
+      return end;
+    }
+    int length = isQuoted || "?&".indexOf(before) < 0 ? -1 : value.indexOf('&');
     return length < 0 ? found.end(1) : found.start(1) + length;
   }
 
@@ -227,7 +239,6 @@ public final class ConnectorSecrets {
 
   /** The whole part, or the password of a URL's {@code user:password}. */
   private static boolean endsWithReference(String part) {
-    return REFERENCE.matcher(part).matches()
-        || REFERENCE.matcher(part.substring(part.indexOf(':') + 1)).matches();
+    return isReference(part) || isReference(part.substring(part.indexOf(':') + 1));
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.tools.connect;
 import static io.gofka.tools.connect.WorkerJson.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
 import io.gofka.tools.connect.ConnectException.Kind;
 import io.gofka.tools.connect.Connector.Instance;
@@ -83,6 +84,11 @@ public final class Connectors {
   /** The settings of all connectors without their secrets, by connector. */
   public Future<SortedMap<String, SortedMap<String, String>>> settings() {
     return reader.settings();
+  }
+
+  /** Of the workers, without logins. */
+  public List<String> urls() {
+    return connection.urls();
   }
 
   public Plugins plugins() {
@@ -204,7 +210,18 @@ public final class Connectors {
                     Request.change(HttpMethod.DELETE, path(name) + "/offsets")
                         .hiding(draft.secrets())))
         .<Void>mapEmpty()
-        .recover(cause -> needs(cause, "Resetting offsets", "3.6"));
+        .recover(
+            cause ->
+                ConnectException.says(cause, "must be in the STOPPED state")
+                    ? Future.failedFuture(notStopped(name))
+                    : needs(cause, "Resetting offsets", "3.6"));
+  }
+
+  private static ConnectException notStopped(String name) {
+    String stop = ShellCommand.of("gofka connectors stop %s", name).inQuotes();
+    return new ConnectException(
+        Kind.INVALID,
+        "Connector '%s' isn't stopped. Stop it first, with %s.".formatted(name, stop));
   }
 
   /** The offsets stay, for a later connector with the same name. */

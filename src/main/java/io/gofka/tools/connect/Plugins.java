@@ -72,7 +72,7 @@ public final class Plugins {
    * The names of the settings that a plugin declares as passwords. Empty if the worker refuses to
    * tell them.
    */
-  Future<Optional<Set<String>>> passwordsOf(String plugin) {
+  public Future<Optional<Set<String>>> passwordsOf(String plugin) {
     long nowMs = Clock.SYSTEM.nowMs();
     Passwords known = passwords.get(plugin);
     if (known != null && nowMs - known.askedMs() < REMEMBERED_MS) {
@@ -126,12 +126,22 @@ public final class Plugins {
         .map(answer -> SettingsCheck.of(answer, secrets))
         .recover(
             cause ->
-                ConnectException.isRefusal(cause)
-                        && cause.getMessage().contains("Must configure one of topics")
+                ConnectException.says(cause, "Must configure one of topics")
                         && text(config, TOPICS).isBlank()
                     ? check(config.copy().put(TOPICS, ANY_TOPIC), secrets)
                         .map(rest -> rest.withError(TOPICS, "A sink needs topics or topics.regex."))
-                    : Future.failedFuture(cause));
+                    : Future.failedFuture(
+                        ConnectException.says(
+                                cause, "Failed to find any class that implements Connector")
+                            ? notInstalled(text(config, Connector.CLASS))
+                            : cause));
+  }
+
+  private static ConnectException notInstalled(String plugin) {
+    return new ConnectException(
+        Kind.INVALID,
+        "The class %s isn't installed on the workers. 'gofka connectors plugins' lists the installed classes."
+            .formatted(Failure.oneLine(plugin)));
   }
 
   private static Request validation(JsonObject config, ConnectorSecrets secrets) {

@@ -3,7 +3,9 @@ package io.gofka.tools.connect;
 import static io.gofka.tools.connect.WorkerJson.text;
 import static io.gofka.tools.connect.WorkerJson.texts;
 
+import io.gofka.common.SimilarName;
 import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,26 @@ public record SettingsCheck(List<Field> fields) {
         fields.stream()
             .map(field -> field.name().equals(name) ? field.withErrors(List.of(error)) : field)
             .toList());
+  }
+
+  /**
+   * A sentence for each name that looks misspelt. Plugins also take settings that they don't
+   * define.
+   */
+  public List<String> misspelt(Collection<String> names) {
+    List<String> defined = fields.stream().map(Field::name).toList();
+    return names.stream()
+        .filter(name -> !defined.contains(name))
+        .sorted()
+        .flatMap(
+            name ->
+                SimilarName.among(defined, name)
+                    .map(
+                        near ->
+                            "The plugin defines no setting %s; did you mean %s?"
+                                .formatted(name, near))
+                    .stream())
+        .toList();
   }
 
   /** Each as {@code name: message}. */

@@ -3,10 +3,12 @@ package io.gofka.tools.connect;
 import io.gofka.client.GofkaException;
 import io.gofka.client.admin.MeasuredLag;
 import io.gofka.client.admin.Partial;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.Words;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +66,45 @@ public record SinkLags(Map<String, Lag> byGroup, Optional<String> problem) {
         .chain(
             id ->
                 overview.uses(id)
-                    ? read(tools, groups).map(SinkLags::from)
+                    ? read(tools, groups)
+                        .map(SinkLags::from)
+                        .chain(lags -> lags.notingMissingTopics(tools, overview, id))
                     : Uni.createFrom().item(unknown("The workers use another Kafka cluster")))
         .ifNoItem()
         .after(limit)
         .recoverWithItem(() -> unknown("The brokers don't answer in time"))
         .onFailure()
         .recoverWithItem(cause -> unknown(String.valueOf(cause.getMessage())));
+  }
+
+  /** Connect reports a sink as running while it waits for a topic. */
+  private Uni<SinkLags> notingMissingTopics(Tools tools, Overview overview, String clusterId) {
+    Set<String> named =
+        overview.connectors().stream()
+            .flatMap(connector -> connector.namedTopics().stream())
+            .filter(topic -> !topic.contains("${"))
+            .collect(Collectors.toSet());
+    if (named.isEmpty()
+        || clusterId.isEmpty()
+        || overview.workers().stream().noneMatch(it -> it.clusterId().equals(clusterId))) {
+      return Uni.createFrom().item(this);
+    }
+    return tools.topicChecks().lookUp(named).map(found -> noting(overview, found.errors()));
+  }
+
+  private SinkLags noting(Overview overview, Map<String, ErrorCode> errors) {
+    List<String> missing =
+        overview.connectors().stream()
+            .flatMap(
+                sink ->
+                    sink.namedTopics().stream()
+                        .filter(topic -> errors.get(topic) == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
+                        .map(topic -> topic + " of " + sink.name()))
+            .toList();
+    String note = "A sink names a topic that doesn't exist: " + Words.list(missing) + ".";
+    return missing.isEmpty()
+        ? this
+        : new SinkLags(byGroup, Optional.of((problem.orElse("") + " " + note).strip()));
   }
 
   private static Uni<List<Partial<Map<String, MeasuredLag>>>> read(
@@ -109,24 +143,25 @@ public record SinkLags(Map<String, Lag> byGroup, Optional<String> problem) {
   /** A lag that lacks a partition would be too small, so it is left out. */
   private static SinkLags from(List<Partial<Map<String, MeasuredLag>>> answers) {
     Map<String, Lag> byGroup = new HashMap<>();
+    List<String> reasons = new ArrayList<>();
+    answers.forEach(answer -> answer.faults().forEach(fault -> reasons.add(fault.message())));
     for (var answer : answers) {
       answer
           .value()
           .forEach(
               (group, measured) -> {
                 var lag = measured.lag();
-                if (!lag.partitions().isEmpty()
-                    && measured.unmeasured().isEmpty()
-                    && measured.withoutAge().isEmpty()) {
+                if (!measured.unmeasured().isEmpty() || !measured.withoutAge().isEmpty()) {
+                  reasons.add("A partition of group " + group + " can't be read");
+                } else if (!lag.partitions().isEmpty()) {
                   byGroup.put(group, new Lag(lag.records(), lag.time().toMillis()));
                 }
               });
     }
     return new SinkLags(
         byGroup,
-        answers.stream()
-            .flatMap(answer -> answer.faults().stream())
+        reasons.stream()
             .findFirst()
-            .map(fault -> "The lag of some sinks is unknown. " + Words.sentence(fault.message())));
+            .map(reason -> "The lag of some sinks is unknown. " + Words.sentence(reason)));
   }
 }

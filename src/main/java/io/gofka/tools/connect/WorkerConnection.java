@@ -98,8 +98,9 @@ final class WorkerConnection {
 
   /** Waits for the end of a rebalance, at most for the timeout. */
   Future<Object> send(Request request) {
-    long deadlineMs = Clock.SYSTEM.nowMs() + address.rest().timeoutMs();
-    return onLoop(() -> send(request, preferred, workers.size(), deadlineMs));
+    long limitMs = address.rest().timeoutMs();
+    long deadlineMs = Clock.SYSTEM.nowMs() + limitMs;
+    return onLoop(() -> send(request, preferred, workers.size(), limitMs, deadlineMs));
   }
 
   /** Asks one worker once, and waits only a short time. */
@@ -107,9 +108,10 @@ final class WorkerConnection {
     return onLoop(() -> attempt(workers.get(worker), Request.get(path), address.patienceMs()));
   }
 
-  /** The same with the preferred worker. */
+  /** Waits only a short time for each worker, and not for the end of a rebalance. */
   Future<Object> probe(Request request) {
-    return onLoop(() -> attempt(workers.get(preferred), request, address.patienceMs()));
+    return onLoop(
+        () -> send(request, preferred, workers.size(), address.patienceMs(), Long.MIN_VALUE));
   }
 
   private <T> Future<T> onLoop(Supplier<Future<T>> action) {
@@ -118,8 +120,13 @@ final class WorkerConnection {
     return answer.future();
   }
 
-  private Future<Object> send(Request request, int worker, int attempts, long deadlineMs) {
-    return attempt(workers.get(worker), request, address.rest().timeoutMs())
+  /**
+   * @param limitMs for each answer
+   * @param deadlineMs for the end of a rebalance
+   */
+  private Future<Object> send(
+      Request request, int worker, int attempts, long limitMs, long deadlineMs) {
+    return attempt(workers.get(worker), request, limitMs)
         .onSuccess(answer -> preferred = worker)
         .recover(
             cause -> {
@@ -127,13 +134,13 @@ final class WorkerConnection {
                   && Clock.SYSTEM.nowMs() + REBALANCE_PAUSE_MS < deadlineMs) {
                 return vertx
                     .timer(REBALANCE_PAUSE_MS)
-                    .compose(paused -> send(request, worker, attempts, deadlineMs));
+                    .compose(paused -> send(request, worker, attempts, limitMs, deadlineMs));
               }
               boolean isRepeatable =
                   ConnectException.is(cause, Kind.UNREACHABLE)
                       || (ConnectException.is(cause, Kind.NO_ANSWER) && !request.changes());
               return isRepeatable && attempts > 1
-                  ? send(request, (worker + 1) % workers.size(), attempts - 1, deadlineMs)
+                  ? send(request, (worker + 1) % workers.size(), attempts - 1, limitMs, deadlineMs)
                   : Future.failedFuture(cause);
             });
   }

@@ -38,6 +38,9 @@ class ConnectorsCommandTest {
   private static final String TRACE =
       "org.a.Outer: Failed\n\tat a.B.c(B.java:1)\nCaused by: org.b.Sql: Login with 4711 fails";
 
+  private static final String ONLY_STARTED =
+      "only starts its tasks, which can still fail. To see whether they run: gofka connectors --connect";
+
   @RegisterExtension static final TestNode NODE = TestNode.inMemory();
 
   private final MockWorker worker = new MockWorker().with("shop", SOURCE, "pin", "4711");
@@ -83,7 +86,7 @@ class ConnectorsCommandTest {
       assertHas(run(line), "0 ", "(hidden)");
       assertFalse(run(line).replace(urls.substring(7), "").contains("4711"), line);
     }
-    assertHas(run("restart shop"), "0 Connector 'shop': restarted task 0.");
+    assertHas(run("restart shop"), "0 Connector 'shop': restarted task 0.", ONLY_STARTED);
     assertEquals(List.of("POST /connectors/shop/tasks/0/restart"), worker.changes());
     assertHas(run("--strict"), "0 All 2 connectors are running.");
     assertEquals(isOld, run("").contains("has version 2.8.2, which has no health check"));
@@ -100,7 +103,7 @@ class ConnectorsCommandTest {
     worker.with("new", SINK, "topics", "orders");
 
     assertHas(run("describe out"), "0 out is behind. It is 3 h behind.", "Dead letters: dead");
-    assertHas(run(""), "0 out is behind.");
+    assertHas(run(""), "0 out is behind.", "? (no commit found)");
     assertFalse(run("").contains("Warning"));
     for (int i = 0; i < 30; i++) {
       worker.with("more" + i, SINK);
@@ -109,8 +112,58 @@ class ConnectorsCommandTest {
 
     worker.clusterId = "elsewhere";
     assertHas(run("--strict"), "3 All 33", "The workers use another Kafka cluster");
+    assertFalse(run("").contains("no commit"));
     bootstrap = "127.0.0.1:" + Ports.free();
     assertHas(run("--strict"), "3 All 33", "The lag of sinks is unknown");
+  }
+
+  @Test
+  void missingTopicOfASinkIsNotedIfTheWorkersUseTheseBrokers() throws Exception {
+    NODE.admin().createTopics(List.of(new NewTopic("lines", 1, (short) 1))).all().get();
+    worker.with("copy", SINK, "topics", "lines, linez, ${env:TOPIC}");
+    assertFalse(run("").contains("linez"));
+
+    worker.clusterId = NODE.admin().describeCluster().clusterId().get();
+    assertHas(run("--strict"), "3 ", "a topic that doesn't exist: linez of copy.");
+    assertFalse(NODE.admin().listTopics().names().get().contains("linez"));
+  }
+
+  @Test
+  void firstLinesNameTheDeadLettersOfAFailedSink() {
+    worker.with("out", SINK, "errors.deadletterqueue.topic.name", "dead").fail("out", TRACE);
+    assertHas(run(""), "0 out has failed.", "\nout writes its dead letters to topic dead.\n");
+  }
+
+  @Test
+  void misspeltSettingGetsAWarning() {
+    assertHas(run("set shop tsks.max=2"), "0 ", "no setting tsks.max; did you mean tasks.max?");
+    assertFalse(run("set shop tasks.max=2 own.setting=1").contains("Warning"));
+  }
+
+  @Test
+  void classThatIsNotInstalledIsToldInASentence() throws IOException {
+    Answer dump =
+        MockWorker.error(400, "a.B: Failed to find any class that implements Connector and which");
+    worker.instead = request -> request.contains("plugins/Typo") ? dump : null;
+    assertEquals(
+        "1 The class Typo isn't installed on the workers. 'gofka connectors plugins' lists the"
+            + " installed classes.\n",
+        run("create", file("name=a\nconnector.class=Typo")));
+  }
+
+  @Test
+  void createPassesOverAWorkerThatIsDown() throws IOException {
+    other.close();
+    urls = other.url() + "," + worker.url();
+    assertHas(run("create", file("name=a\nconnector.class=S")), "0 Connector 'a' is created.");
+  }
+
+  @Test
+  void doctorDoesNotWaitItsTimeoutForAWorkerThatHangs() {
+    worker.instead = request -> request.contains("expand") ? MockWorker.SILENCE : null;
+    CommandLineCalls doctor = new CommandLineCalls();
+    var words = List.of("doctor", "-b", bootstrap, "--connect", urls, "--timeout", "3600");
+    assertHas(doctor.run(words) + " " + doctor.out, "3 ", "in time.");
   }
 
   @Test
@@ -118,7 +171,7 @@ class ConnectorsCommandTest {
     String json = "{\"name\":\"a\",\"config\":{\"connector.class\":\"S\",\"tasks.max\":2}}";
     assertHas(run("create --dry-run", file(json)), "0 The settings of connector 'a' are valid");
     assertNull(worker.config("a"));
-    assertHas(run("create", file(json)), "0 Connector 'a' is created.");
+    assertHas(run("create", file(json)), "0 Connector 'a' is created.", ONLY_STARTED);
     assertEquals(
         JsonObject.of("name", "a", "connector.class", "S", "tasks.max", "2"), worker.config("a"));
     assertHas(run("create", file("name=a\nconnector.class=T")), "1 ", "already exists");
@@ -143,7 +196,10 @@ class ConnectorsCommandTest {
     worker.with("db", SOURCE, "pin", "4711", "url", "db://ann:s3@old", "note", "n");
     String shown = "pin=(hidden)\nurl=db://(hidden)@old\ntasks.max=3";
 
-    assertHas(run("set db --unset note", "--file", file(shown)), "0 Connector 'db' is changed.");
+    assertHas(
+        run("set db --unset note", "--file", file(shown)),
+        "0 Connector 'db' is changed.",
+        ONLY_STARTED);
     assertEquals(
         JsonObject.of("name", "db", "connector.class", SOURCE, "pin", "4711")
             .put("url", "db://ann:s3@old")
@@ -185,7 +241,7 @@ class ConnectorsCommandTest {
   void pausesStopsResetsAndDeletes() {
     assertHas(run("pause shop"), "0 Connector 'shop' is being paused.");
     assertHas(run("--strict"), "0 shop is paused. No data flows");
-    assertHas(run("reset-offsets shop --yes"), "1 ", "STOPPED state");
+    assertHas(run("reset-offsets shop --yes"), "1 ", "'gofka connectors stop shop'");
     assertHas(run("stop shop"), "0 ");
     assertHas(run("offsets shop"), "0 ", "{\"row\":7}");
     assertHas(run("reset-offsets shop --yes"), "0 Deletes 1 offset of connector 'shop'", "Done.");

@@ -103,14 +103,20 @@ class ConnectorsInFilesTest {
     String text =
         "connectors: {a: {settings: {connector.class: S}, secrets: {%s: '${file:%s:s}'}}}";
     assertHas(run(1, "apply", write(text.formatted("tasks.max", secrets)), "-y"), "value (hidden)");
-    assertHas(run(0, "apply", write(text.formatted("note", secrets)), "-y"), "show note of a");
+    assertHas(run(0, "apply", write(text.formatted("note", secrets)), "-y"), "value of note of a");
+    String salt = MockWorker.OF_TRANSFORM;
+    assertHas(run(0, "apply", write(text.formatted(salt, secrets)), "-y"), salt + " of a");
+    assertFalse(run(0, "apply", write(text.formatted("pin", secrets)), "-y").contains("value of"));
   }
 
   @Test
   void onlyDeleteRemovesAndOnlyWhatTheFileOwns() throws IOException {
     worker.with("shop-in", SOURCE, "note", "n").with("shop-old", SINK).with("other", SINK);
     run(0, "apply", file("1"), "--yes");
-    assertHas(run(3, "diff", file("1")), "- connector shop-old", "note is removed");
+    assertHas(
+        run(3, "diff", file("1")),
+        "- connector shop-old\n    on the workers at " + worker.url(),
+        "note is removed");
 
     run(0, "apply", file("1"), "--yes", "--delete");
     assertNull(worker.config("shop-old"));
@@ -136,12 +142,25 @@ class ConnectorsInFilesTest {
   }
 
   @Test
+  void referenceInsideAPasswordCannotBeCompared() throws IOException {
+    String connector = "connectors: {a: {settings: {connector.class: S, %s: '%s'}}}";
+    String inside = "db://u:${file:/x:pw}@host";
+    worker.with("a", "S", "pin", inside, "uri", "db://u:geheim@host");
+    assertHas(run(3, "diff", write(connector.formatted("pin", inside))), "below 'secrets'");
+
+    run(0, "apply", write(connector.formatted("pin", "${file:/x:pw}")), "-y");
+    run(0, "apply", write(connector.formatted("uri", inside)), "-y");
+    assertEquals(inside, worker.config("a").getString("uri"));
+  }
+
+  @Test
   void unknownConnectorsAreNeverTakenAsNone() throws IOException {
     worker.with("shop-old", SINK).clusterId = "elsewhere";
     assertHas(run(1, "apply", file("1"), "--yes", "--delete"), "another Kafka cluster");
     assertEquals(List.of(), worker.changes());
     worker.close();
     assertHas(run(1, "apply", file("1"), "--yes", "--delete"), "can't be reached");
+    assertHas(run(1, "export"), "can't be reached", "--only exports a part");
     workers = List.of();
     assertHas(run(1, "diff", file("1")), "--connect");
     assertHas(run(1, "export", "--only", "connectors"), "--connect");

@@ -505,6 +505,7 @@ class NodeConfigReaderTest {
                 "GOFKA_PROFILE", "prod",
                 "GOFKA_PAGE", "http://127.0.0.1:8080",
                 "GOFKA_REGISTRY_PASSWORD", "secret",
+                "GOFKA_CONNECT", "http://127.0.0.1:8083",
                 "GOFKA_BOOTSTRAP", "broker-1:9092"));
     assertEquals(
         List.of(

@@ -53,6 +53,11 @@ class ConnectorsIT {
     await("lag none", "describe", "to file");
     assertEquals(List.of("first"), Files.readAllLines(copy));
 
+    await("isn't stopped", "reset-offsets", "to file", "--yes");
+    assertRuns(
+        "1 The class Typo isn't",
+        "create",
+        Files.writeString(file, "name=a\nconnector.class=Typo").toString());
     assertRuns("0 ", "stop", "to file");
     await("Done.", "reset-offsets", "to file", "--yes");
     assertRuns("0 Connector 'to file' has committed no offset.", "offsets", "to file");

@@ -27,6 +27,11 @@ class ConnectorSecretsTest {
           connection.url | jdbc:sqlserver://db;Password={s;3};a=b | jdbc:sqlserver://db;Password=(hidden);a=b
           connection.url | jdbc:sqlserver://db:1;password=P@ss&w;a=b | jdbc:sqlserver://(hidden);a=b
           connection.url | jdbc:pg://db/x?password=P@s;s&a=b | jdbc:pg://db/x?password=(hidden)&a=b
+          url | https://me@corp.com:s3cret@jira/x | https://(hidden)@jira/x
+          url | postgresql://user@server:pw@host | postgresql://(hidden)@host
+          url | https://t0ken@host:443/x | https://(hidden)@host:443/x
+          url | jdbc:sqlserver://db;password=ab cd;a=b | jdbc:sqlserver://db;password=(hidden);a=b
+          url | jdbc:sqlserver://db;password=ab cd | jdbc:sqlserver://db;password=(hidden)
           connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
           http.headers | Authorization: Bearer s3 | Authorization: (hidden)
           body | {"apiKey": "s 3"} | {"apiKey": (hidden)}

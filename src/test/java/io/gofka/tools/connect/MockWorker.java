@@ -27,6 +27,9 @@ public final class MockWorker implements AutoCloseable {
   public static final String SINK = "org.example.TableSink";
   public static final String SOURCE = "org.example.TableSource";
 
+  /** A password that only a validation declares, because it belongs to a transformation. */
+  public static final String OF_TRANSFORM = "transforms.hash.salt";
+
   /** Leaves a request without an answer. */
   public static final Answer SILENCE = new Answer(0, "");
 
@@ -239,6 +242,10 @@ public final class MockWorker implements AutoCloseable {
               JsonObject said = JsonObject.of("name", name, "value", value, "errors", errors);
               configs.add(JsonObject.of("definition", definition, "value", said));
             });
+    if (config.containsKey(OF_TRANSFORM)) {
+      JsonObject definition = JsonObject.of("name", OF_TRANSFORM, "type", "PASSWORD");
+      configs.add(JsonObject.of("definition", definition));
+    }
     return JsonObject.of("configs", configs);
   }
 

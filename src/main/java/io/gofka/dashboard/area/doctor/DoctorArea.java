@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.doctor;
 
 import io.gofka.client.Gofka;
-import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.connect.ConnectShell;
@@ -28,9 +27,6 @@ public final class DoctorArea implements Area {
   /** Two questions in a row end before the call does. */
   private static final Duration QUESTION_LIMIT = Duration.ofSeconds(20);
 
-  /** Workers that hang must not cost the findings about Kafka. */
-  private static final long CONNECT_LIMIT_MS = 8_000;
-
   private final ClientAnswers answers;
   private final ConnectShell connect;
 
@@ -56,9 +52,7 @@ public final class DoctorArea implements Area {
   private Future<JsonObject> diagnose(Caller caller) {
     Future<List<Finding>> ofConnect =
         connect.isConfigured()
-            ? Contexts.timeout(connect.overviewFor(caller), CONNECT_LIMIT_MS)
-                .map(ConnectCheck::of)
-                .otherwise(ConnectCheck.unanswered())
+            ? ConnectCheck.of(connect.overviewFor(caller))
             : Future.succeededFuture(List.of());
     return answers
         .ask(caller, "The cluster was not checked", DoctorArea::check)

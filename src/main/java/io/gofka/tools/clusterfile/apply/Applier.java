@@ -22,6 +22,7 @@ import io.gofka.tools.connect.SettingsChange;
 import io.gofka.tools.loss.LossCheck;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class Applier {
   private final Tools tools;
   private final Supplier<Optional<Registry>> registry;
   private final ClusterFile file;
-  private Optional<String> warning = Optional.empty();
+  private final Map<Kind, String> warnings = new EnumMap<>(Kind.class);
   private Optional<Connectors> connect = Optional.empty();
   private boolean keepsRecords;
   private List<Change> skipped = List.of();
@@ -158,13 +159,13 @@ public final class Applier {
             checked.passwords,
             connect,
             checked.connectors,
-            text -> warning = Optional.of(text))
+            warnings::put)
         .perform(checked.changes, onDone);
   }
 
-  /** What {@link #apply} has left incomplete in a change that counts as done. */
+  /** What {@link #apply} has left incomplete in changes that count as done. */
   public Optional<String> warning() {
-    return warning;
+    return warnings.values().stream().reduce((first, next) -> first + " " + next);
   }
 
   /**

@@ -23,18 +23,20 @@ import io.gofka.tools.clusterfile.RegistrySettings;
 import io.gofka.tools.clusterfile.plan.Change;
 import io.gofka.tools.clusterfile.plan.Operation;
 import io.gofka.tools.connect.ConnectException;
+import io.gofka.tools.connect.Connector;
 import io.gofka.tools.connect.ConnectorSecrets;
 import io.gofka.tools.connect.Connectors;
 import io.gofka.tools.connect.SettingsChange;
-import io.gofka.tools.connect.SettingsCheck;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -48,7 +50,10 @@ final class Operations {
   private final Map<String, String> passwords;
   private final Optional<Connectors> connect;
   private final Map<String, SettingsChange> connectors;
-  private final Consumer<String> onWarning;
+
+  /** A warning replaces the earlier warning of its kind. */
+  private final BiConsumer<Kind, String> onWarning;
+
   private final List<String> visibleSecrets = new ArrayList<>();
 
   Operations(
@@ -57,7 +62,7 @@ final class Operations {
       Map<String, String> passwords,
       Optional<Connectors> connect,
       Map<String, SettingsChange> connectors,
-      Consumer<String> onWarning) {
+      BiConsumer<Kind, String> onWarning) {
     this.connect = connect;
     this.connectors = connectors;
     this.tools = tools;
@@ -137,14 +142,15 @@ final class Operations {
 
   private void connector(Change change) {
     Connectors workers = connect.orElseThrow();
-    if (change.operation() instanceof Operation.PutConnector) {
+    if (change.operation() instanceof Operation.PutConnector put) {
       SettingsChange settings = connectors.get(change.name());
-      SettingsCheck check = await(workers.save(settings));
-      List<String> errors = check.errors();
+      List<String> errors = await(workers.save(settings)).errors();
       if (!errors.isEmpty()) {
         throw new GofkaException.Refused(change.resource() + ": " + String.join(" ", errors), null);
       }
-      warnOfVisibleSecrets(settings, check);
+      // All settings are hidden if a plugin doesn't tell its passwords.
+      await(workers.plugins().passwordsOf(put.declared().values().get(Connector.CLASS)))
+          .ifPresent(hidden -> warnOfVisibleSecrets(settings, hidden));
       return;
     }
     try {
@@ -156,13 +162,14 @@ final class Operations {
     }
   }
 
-  private void warnOfVisibleSecrets(SettingsChange settings, SettingsCheck check) {
+  private void warnOfVisibleSecrets(SettingsChange settings, Set<String> hidden) {
     for (String name : settings.secrets()) {
-      if (!ConnectorSecrets.isSecret(name, settings.set().get(name))
-          && check.fields().stream().noneMatch(it -> it.isSecret() && it.name().equals(name))) {
+      if (!ConnectorSecrets.isSecret(name, settings.set().get(name)) && !hidden.contains(name)) {
         visibleSecrets.add(name + " of " + settings.connector());
         onWarning.accept(
-            "Pages and exports show %s, because neither name nor plugin tells a secret. Use a config provider of the workers."
+            Kind.CONNECTORS,
+            ("The dashboard and exports show the value of %s, because neither the setting's name nor the plugin marks it as a password."
+                    + " To hide it, keep it in a config provider of the workers.")
                 .formatted(Words.list(visibleSecrets)));
       }
     }
@@ -217,7 +224,7 @@ final class Operations {
 
   private void removeUser(String name) {
     if (!await(tools.users().removeButKeepGroups(name))) {
-      onWarning.accept(UserAdmin.INCOMPLETE_REMOVAL);
+      onWarning.accept(Kind.USERS, UserAdmin.INCOMPLETE_REMOVAL);
     }
   }
 

@@ -24,7 +24,9 @@ import io.gofka.tools.clusterfile.ClusterState;
 import io.gofka.tools.clusterfile.ClusterState.Gap;
 import io.gofka.tools.clusterfile.Kind;
 import io.gofka.tools.clusterfile.ManagedElsewhere;
+import io.gofka.tools.connect.ConnectException;
 import io.gofka.tools.connect.Connectors;
+import io.gofka.tools.connect.Overview;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,6 +122,7 @@ final class StateReader {
         registrySettings,
         subjects,
         connectors,
+        connect.map(Connectors::urls).orElse(List.of()),
         dependents.found(),
         gaps);
   }
@@ -140,20 +143,23 @@ final class StateReader {
 
   private void readConnectors() {
     if (connect.isEmpty()) {
-      gaps.add(
-          new Gap(
-              Kind.CONNECTORS,
-              Optional.empty(),
-              "no worker of Kafka Connect is named; give --connect"));
-    } else if (!await(connect.get().overview()).known().uses(await(tools.clusterId()))) {
-      gaps.add(
-          new Gap(
-              Kind.CONNECTORS,
-              Optional.empty(),
-              "the workers of --connect use another Kafka cluster than this command"));
+      gapOfConnectors("no worker of Kafka Connect is named; give --connect");
+      return;
+    }
+    Overview overview = await(connect.get().overview());
+    // A refused login fails the command, whose error then names the options for a login.
+    var problem = overview.problem().filter(it -> it.kind() != ConnectException.Kind.LOGIN_REFUSED);
+    if (problem.isPresent()) {
+      gapOfConnectors(problem.get().getMessage());
+    } else if (!overview.known().uses(await(tools.clusterId()))) {
+      gapOfConnectors("the workers of --connect use another Kafka cluster than this command");
     } else {
       connectors.putAll(await(connect.get().settings()));
     }
+  }
+
+  private void gapOfConnectors(String reason) {
+    gaps.add(new Gap(Kind.CONNECTORS, Optional.empty(), reason));
   }
 
   private void readAcls() {

@@ -9,6 +9,7 @@ import io.gofka.tools.clusterfile.plan.Change.Action;
 import io.gofka.tools.connect.Connector;
 import io.gofka.tools.connect.ConnectorSecrets;
 import io.gofka.tools.connect.SettingsChange;
+import io.gofka.tools.doctor.SecretValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, S
                 name,
                 NO_LINE,
                 new Operation.DeleteConnector(),
-                List.of(),
+                List.of(place()),
                 List.of("ends its flow of data; its topics and offsets stay")));
       }
     }
@@ -80,8 +81,7 @@ record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, S
         .values()
         .forEach(
             (name, value) -> {
-              boolean isHidden = ConnectorSecrets.isMasked(actual.getOrDefault(name, ""));
-              if (isHidden && !value.isEmpty() && !value.contains("${")) {
+              if (staysHidden(actual.getOrDefault(name, ""), value)) {
                 steps.conflict(
                     wanted.settings().lines().get(name),
                     "%s of connector %s has a secret on the workers, so it can't be compared. Write it below 'secrets'"
@@ -93,9 +93,25 @@ record ConnectorPlanner(ClusterFile file, ClusterState state, PlanRules rules, S
     return set;
   }
 
-  private static Change change(
-      String name, Operation.PutConnector put, Map<String, String> actual) {
-    List<String> details = new ArrayList<>();
+  /**
+   * A password is shown only if all of it is a reference. In other values, a reference may replace
+   * a part.
+   */
+  private static boolean staysHidden(String shown, String wanted) {
+    boolean isReplaced =
+        shown.equals(SecretValues.HIDDEN)
+            ? ConnectorSecrets.isReference(wanted)
+            : wanted.contains("${");
+    return ConnectorSecrets.isMasked(shown) && !wanted.isEmpty() && !isReplaced;
+  }
+
+  /** Several Connect clusters can share a Kafka cluster, and a file names none of them. */
+  private String place() {
+    return "on the workers at " + String.join(", ", state.workers());
+  }
+
+  private Change change(String name, Operation.PutConnector put, Map<String, String> actual) {
+    List<String> details = new ArrayList<>(List.of(place()));
     put.set()
         .forEach(
             (setting, value) ->

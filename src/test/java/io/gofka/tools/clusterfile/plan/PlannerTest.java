@@ -56,6 +56,7 @@ class PlannerTest {
           new TreeMap<>(),
           new TreeMap<>(),
           new TreeMap<>(),
+          List.of(),
           ClusterState.Dependents.empty(),
           new ArrayList<>());
 

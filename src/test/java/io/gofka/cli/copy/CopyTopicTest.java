@@ -133,12 +133,15 @@ class CopyTopicTest {
   /** Otherwise a deleted key would come back for good. */
   @Test
   void filteredCopyOfACompactedTopicKeepsTheTombstones() {
-    fill("table", " -c cleanup.policy=compact");
+    fill("latest", " -c cleanup.policy=compact");
 
-    assertTells(0, "topics copy table part --filter value=v4", "keeps its older value");
-    assertTells(0, "topics copy table part --filter value=v6 --append", "keeps its older value");
+    assertTells(0, "topics copy latest filtered-latest --filter value=v4", "keeps its older value");
+    assertTells(
+        0,
+        "topics copy latest filtered-latest --filter value=v6 --append",
+        "keeps its older value");
 
-    assertEquals(List.of("k4", "k6", "k5", "k5"), keys("part"));
+    assertEquals(List.of("k4", "k6", "k5", "k5"), keys("filtered-latest"));
   }
 
   @Test

@@ -64,7 +64,7 @@ final class ClusterSecurityKeys {
 
   static final ConfigKey<String> PASSWORD =
       KEYS.add(
-          ofForm("server.cluster.tls.password", null, "a text", text -> text),
+          NodeKeyForms.ofText("server.cluster.tls.password"),
           "Password of these stores, or of an encrypted key.");
 
   static final ConfigKey<Boolean> VERIFY_HOSTS =

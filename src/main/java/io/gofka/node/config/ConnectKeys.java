@@ -25,24 +25,22 @@ public final class ConnectKeys {
               + " a path, and a user and password.");
   static final ConfigKey<String> USER =
       KEYS.add(
-          ofForm("visualizer.connect.user", null, "a text", text -> text),
+          NodeKeyForms.ofText("visualizer.connect.user"),
           "User for Basic authentication at those workers.");
   static final ConfigKey<String> PASSWORD =
-      KEYS.add(
-          ofForm("visualizer.connect.password", null, "a text", text -> text),
-          "Password of that user.");
+      KEYS.add(NodeKeyForms.ofText("visualizer.connect.password"), "Password of that user.");
   static final ConfigKey<String> TOKEN =
       KEYS.add(
-          ofForm("visualizer.connect.token", null, "a text without spaces", NodeKeyForms::token),
+          NodeKeyForms.ofToken("visualizer.connect.token"),
           "Bearer token for those workers, instead of a user.");
   static final ConfigKey<Path> CA =
       KEYS.add(
-          ofForm("visualizer.connect.ca", null, "a path", NodeKeyForms::path),
+          NodeKeyForms.ofPath("visualizer.connect.ca"),
           "PEM file with the CAs that sign the workers' certificates. Default: those that the JVM"
               + " trusts.");
   static final ConfigKey<Path> CERTIFICATE =
       KEYS.add(
-          ofForm("visualizer.connect.cert", null, "a path", NodeKeyForms::path),
+          NodeKeyForms.ofPath("visualizer.connect.cert"),
           "PEM file with a client certificate for the workers, and its key.");
 
   private ConnectKeys() {}

@@ -46,6 +46,18 @@ final class NodeKeyForms {
     return ofForm(name, defaultText, allowed, text -> number(text, least, 65535));
   }
 
+  static KeyBuilder<String> ofText(String name) {
+    return ofForm(name, null, "a text", text -> text);
+  }
+
+  static KeyBuilder<String> ofToken(String name) {
+    return ofForm(name, null, "a text without spaces", NodeKeyForms::token);
+  }
+
+  static KeyBuilder<Path> ofPath(String name) {
+    return ofForm(name, null, "a path", NodeKeyForms::path);
+  }
+
   static KeyBuilder<String> ofHost(String name, String defaultText) {
     return ofForm(name, defaultText, "a host name or an address", NodeKeyForms::host);
   }

@@ -83,7 +83,7 @@ public final class NodeKeys {
 
   public static final ConfigKey<Path> CLUSTER_FILE =
       SERVER_KEYS.add(
-          ofForm("server.cluster_file", null, "a path", NodeKeyForms::path),
+          NodeKeyForms.ofPath("server.cluster_file"),
           "A cluster file with topics, users, ACLs, quotas and schemas, which a broker applies at its"
               + " start. It deletes nothing. Default in the image: /etc/gofka/cluster-file.yaml, if"
               + " that exists.");
@@ -139,7 +139,7 @@ public final class NodeKeys {
 
   public static final ConfigKey<Path> CONTAINER_ROOT =
       SERVER_KEYS.add(
-          ofForm("server.container_root", null, "a path", NodeKeyForms::path),
+          NodeKeyForms.ofPath("server.container_root"),
           "The root of a container's files; Gofka's image sets it to `/`. The node then reads a"
               + " server.properties that is mounted where Kafka's images expect one, and derives"
               + " listeners as they do. Default: it does neither.");

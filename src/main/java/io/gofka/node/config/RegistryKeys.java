@@ -43,22 +43,20 @@ public final class RegistryKeys {
 
   static final ConfigKey<String> USER =
       KEYS.add(
-          ofForm("visualizer.registry.user", null, "a text", text -> text),
+          NodeKeyForms.ofText("visualizer.registry.user"),
           "User for Basic authentication at that registry.");
 
   static final ConfigKey<String> PASSWORD =
-      KEYS.add(
-          ofForm("visualizer.registry.password", null, "a text", text -> text),
-          "Password of that user.");
+      KEYS.add(NodeKeyForms.ofText("visualizer.registry.password"), "Password of that user.");
 
   static final ConfigKey<String> TOKEN =
       KEYS.add(
-          ofForm("visualizer.registry.token", null, "a text without spaces", NodeKeyForms::token),
+          NodeKeyForms.ofToken("visualizer.registry.token"),
           "Bearer token for that registry, instead of a user.");
 
   static final ConfigKey<Path> CA =
       KEYS.add(
-          ofForm("visualizer.registry.ca", null, "a path", NodeKeyForms::path),
+          NodeKeyForms.ofPath("visualizer.registry.ca"),
           "PEM file with the CAs that sign that registry's certificate. Default: those that the JVM"
               + " trusts.");
 

@@ -97,6 +97,10 @@ final class BitnamiImage {
   }
 
   void read() {
+    if (!isMeant() && environment.names().stream().noneMatch(BitnamiImage::reads)) {
+      StoredSingleNode.keep(given);
+      return;
+    }
     readControllers();
     StoredSingleNode.keep(given);
     readTls();

@@ -206,9 +206,12 @@ class AwkwardNamesIT {
 
   @Test
   void refusalNamesTheCommandThatLiftsAProtection() throws Exception {
-    assertPrints(
+    String printed = printedBy(cluster.line("topics delete --yes", PROTECTED));
+
+    assertEquals(
         List.of("topics", "unprotect", "--bootstrap", cluster.bootstrap(), PROTECTED),
-        cluster.line("topics delete --yes", PROTECTED));
+        PosixShell.argumentsOf(
+            PRINTED_COMMAND.matcher(printed).results().findFirst().orElseThrow().group(), files));
   }
 
   private static void assertPrints(List<String> words, List<String> line) throws IOException {

@@ -15,6 +15,13 @@ import org.testcontainers.utility.DockerImageName;
 public class WithTestcontainers {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
+  /**
+   * Testcontainers copies a start script into the running container, and runs it as soon as the
+   * file exists. podman makes the file executable only afterwards, so a start can fail before Gofka
+   * runs.
+   */
+  private static final int ATTEMPTS = 2;
+
   public static void main(String[] args) throws Exception {
     DockerImageName gofka = DockerImageName.parse(args[0]);
     DockerImageName apache = gofka.asCompatibleSubstituteFor("apache/kafka");
@@ -22,18 +29,18 @@ public class WithTestcontainers {
 
     try (var network = Network.newNetwork();
         var kafka = new KafkaContainer(apache).withNetwork(network).withListener("kafka:19092")) {
-      kafka.withStartupTimeout(LIMIT).start();
+      kafka.withStartupTimeout(LIMIT).withStartupAttempts(ATTEMPTS).start();
       sendAndRead(kafka.getBootstrapServers(), "KafkaContainer");
       var topics =
           kafka.execInContainer("gofka", "topics", "--names", "--bootstrap", "kafka:19092");
       System.out.print(topics.getStdout() + topics.getStderr());
     }
     try (var kafka = new ConfluentKafkaContainer(confluent)) {
-      kafka.withStartupTimeout(LIMIT).start();
+      kafka.withStartupTimeout(LIMIT).withStartupAttempts(ATTEMPTS).start();
       sendAndRead(kafka.getBootstrapServers(), "ConfluentKafkaContainer");
     }
     try (var kafka = new org.testcontainers.containers.KafkaContainer(confluent)) {
-      kafka.withStartupTimeout(LIMIT).start();
+      kafka.withStartupTimeout(LIMIT).withStartupAttempts(ATTEMPTS).start();
       sendAndRead(kafka.getBootstrapServers(), "containers.KafkaContainer");
     }
   }

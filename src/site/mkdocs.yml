@@ -45,7 +45,7 @@ nav:
   - Overview: index.md
   - Contents: contents.md
   - Tutorials: [getting-started.md, learn-kafka.md, glossary.md]
-  - Look into a cluster: [command-line.md, dashboard.md]
+  - Look into a cluster: [command-line.md, dashboard.md, connect.md]
   - Write Java programs: [dependencies.md, client.md, streams.md, frameworks.md]
   - Use any Kafka client: [test-clusters.md, groups.md, share-groups.md, streams-groups.md, transactions.md, schemas.md, validation.md, data-in-and-out.md]
   - Set a cluster up: [production.md, deploy.md, kubernetes.md, configuration.md, security.md, identity-providers.md, kerberos.md, topic-rules.md, cluster-file.md, tiered.md]

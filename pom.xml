@@ -6,7 +6,7 @@
 
   <groupId>io.gofka</groupId>
   <artifactId>gofka</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>Gofka</name>
   <description>A Kafka for the JVM on Vert.x: one fat jar per node, any unmodified Kafka client.</description>
   <licenses>
@@ -59,7 +59,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries. The weekly workflow tries their newest patches. -->
     <vertx.version>5.2.3</vertx.version>

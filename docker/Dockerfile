@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # The image of a Gofka node. Build it from the root of the repository:
 #
-#   docker build -f docker/Dockerfile -t gofka:0.4.0 .
+#   docker build -f docker/Dockerfile -t gofka:0.5.0 .
 #
 # With --build-context jar=FOLDER, the image gets the gofka.jar of that folder, and nothing is compiled.
 

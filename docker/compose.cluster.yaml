@@ -6,7 +6,7 @@
 name: gofka-cluster
 
 x-node: &node
-  image: gofka:${GOFKA_VERSION:-0.4.0}
+  image: gofka:${GOFKA_VERSION:-0.5.0}
   pull_policy: never # gofka-controller1 builds it.
   stop_grace_period: 30s
 

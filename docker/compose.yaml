@@ -7,7 +7,7 @@ name: gofka
 
 services:
   gofka:
-    image: gofka:${GOFKA_VERSION:-0.4.0}
+    image: gofka:${GOFKA_VERSION:-0.5.0}
     build: {context: .., dockerfile: docker/Dockerfile}
     environment:
       # Every listener tells its clients an address that leads back to it from where they are.

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <!-- Shows the log. Any back end of SLF4J does. -->
     <dependency>
@@ -29,7 +29,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-testing</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

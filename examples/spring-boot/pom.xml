@@ -19,7 +19,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -33,7 +33,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-testing</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <!-- For Codec.json: Jackson, with its module for java.time. -->
     <dependency>
@@ -35,7 +35,7 @@
     <dependency>
       <groupId>io.gofka</groupId>
       <artifactId>gofka-testing</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

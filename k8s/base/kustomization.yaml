@@ -10,7 +10,7 @@ resources:
 
 images:
   - name: gofka
-    newTag: 0.4.0
+    newTag: 0.5.0
 
 labels:
   - pairs:

@@ -25,9 +25,11 @@ public final class EarlierRelease {
       new EarlierRelease("1f3dcc46da3ec6e6b70a8481988c4e103bbbadd2");
   public static final EarlierRelease V0_3_0 =
       new EarlierRelease("db7476de1bc58a1a5dcb4d327d43261b0be2c4ed");
+  public static final EarlierRelease V0_4_0 =
+      new EarlierRelease("bc6afaf8b829b0107234508fc8f7e15df2d8c392");
 
   /** The release that CI tests against. A test of what a release lacks names that release. */
-  public static final EarlierRelease LATEST = V0_3_0;
+  public static final EarlierRelease LATEST = V0_4_0;
 
   private static final String CLASSES = "classes.jar";
 

@@ -37,6 +37,12 @@ public final class ConnectorSecrets {
               + "|connection[._]?string)(?:[._](?:id|json|base64|value))?$");
 
   /**
+   * A closing character is escaped by itself. Between double quotes, a backslash may escape too.
+   */
+  private static final String QUOTED =
+      "\"(?:[^\"\\\\\\n]|\\\\.|\"\")*+\"|\"(?:[^\"\\n]|\"\")*+\"|'(?:[^'\\n]|'')*+'|\\{(?:[^}\\n]|}})*+}";
+
+  /**
    * The first group of each is a secret; the last finds a name with its value. The bounds keep a
    * search linear.
    */
@@ -49,10 +55,14 @@ public final class ConnectorSecrets {
           Pattern.compile(
               "(?i)(?:(?:"
                   + WORDS
-                  + "|(?<=[?&])(?:sig|signature|key)) ?=|(?:"
+                  + "|(?<=[?&])(?:sig|signature|key))\\h{0,20}+=|(?:"
                   + WORDS
-                  + ")\" ?:|(?:api-?key|-token|authorization):) ?"
-                  + "(\"[^\"\\n]*+\"|'[^'\\n]*+'|\\{[^}\\n]*+}|(?:Bearer |Basic )?\\S{1,4000}+)"));
+                  + ")\"\\h{0,20}+:|(?:api-?key|-token|authorization):)\\h{0,20}+("
+                  + QUOTED
+                  + "|(?:Bearer |Basic )?\\S{1,4000}+)"));
+
+  /** Where the next pair may begin within a value that was hidden generously. */
+  private static final Pattern NEXT_PAIR = Pattern.compile(";|\\s[\\w.-]+=");
 
   /** The worker replaces it by a value, which it never tells. */
   private static final Pattern REFERENCE = Pattern.compile("[\"']?\\$\\{[\\w.-]+:[^}]*}[\"']?");
@@ -63,6 +73,8 @@ public final class ConnectorSecrets {
   private static final int DISTINCT_LENGTH = 12;
 
   private static final int MAX_NAME_CHARS = 200;
+
+  private static final int MAX_VALUE_CHARS = 4_000;
 
   /** A part of a text that is secret. */
   private record Span(int start, int end) {}
@@ -170,6 +182,7 @@ public final class ConnectorSecrets {
                 value.substring(span.start(), span.end()).replaceAll("^[\"'{]|[\"'}]$", "");
             String password = secret.substring(secret.indexOf(':') + 1);
             values.addAll(List.of(secret, password, decoded(password)));
+            values.add(NEXT_PAIR.split(secret, 2)[0].strip());
           }
         });
     values.removeIf(String::isBlank);
@@ -199,28 +212,46 @@ public final class ConnectorSecrets {
     return spans;
   }
 
-  /** A value without quotes ends only at the separator that also stands before its name. */
+  /** A value without quotes may have spaces if a separator stands before its name, or follows. */
   private static int endOfValue(String text, Matcher found) {
-    int name = found.start();
+    String word = found.group(1);
+    if (word.matches("(?s)\".*\"|'.*'|\\{.*}")) {
+      return found.end(1);
+    }
+    if (charBeforeName(text, found.start(), "._- \t") == ';') {
+      return indexInLine(text, ';', found.start(1), text.length());
+    }
+    char separator = "?&".indexOf(charBeforeName(text, found.start(), "._-")) < 0 ? ';' : '&';
+    int limit = Math.min(text.length(), found.start(1) + MAX_VALUE_CHARS);
+    int end = indexInLine(text, separator, found.start(1), limit);
+    if (end == limit || text.charAt(end) != separator || isReference(word)) {
+      return found.end(1);
+    }
+    // Pairs may be separated by spaces instead, and then the semicolon is part of the value.
+    return separator == ';' ? Math.max(end, found.end(1)) : end;
+  }
+
+  /**
+   * @param punctuation what the name may have besides letters and digits
+   */
+  private static char charBeforeName(String text, int inName, String punctuation) {
+    int name = inName;
     int limit = Math.max(0, name - MAX_NAME_CHARS);
     while (name > limit
         && (Character.isLetterOrDigit(text.charAt(name - 1))
-            || "._-".indexOf(text.charAt(name - 1)) >= 0)) {
+            || punctuation.indexOf(text.charAt(name - 1)) >= 0)) {
       name--;
     }
-    char before = name == 0 ? ' ' : text.charAt(name - 1);
-    String value = found.group(1);
-    boolean isQuoted = value.matches("(?s)\".*\"|'.*'|\\{.*}");
-    if (before == ';' && !isQuoted) {
-      // Between semicolons, a value may have spaces.
-      int end = found.start(1);
-      while (end < text.length() && ";\n".indexOf(text.charAt(end)) < 0) {
-        end++;
-      }
-      return end;
+    return name == 0 ? ' ' : text.charAt(name - 1);
+  }
+
+  /** Without the separator, the end of the line or the limit. */
+  private static int indexInLine(String text, char separator, int from, int limit) {
+    int index = from;
+    while (index < limit && text.charAt(index) != separator && text.charAt(index) != '\n') {
+      index++;
     }
-    int length = isQuoted || "?&".indexOf(before) < 0 ? -1 : value.indexOf('&');
-    return length < 0 ? found.end(1) : found.start(1) + length;
+    return index;
   }
 
   /** All spans are found in the original text, since a replacement could hide a span's name. */
@@ -239,6 +270,6 @@ public final class ConnectorSecrets {
 
   /** The whole part, or the password of a URL's {@code user:password}. */
   private static boolean endsWithReference(String part) {
-    return isReference(part) || isReference(part.substring(part.indexOf(':') + 1));
+    return isReference(part.strip()) || isReference(part.substring(part.indexOf(':') + 1));
   }
 }

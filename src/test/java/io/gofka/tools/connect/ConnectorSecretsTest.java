@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectorSecretsTest {
   @ParameterizedTest
@@ -32,6 +33,16 @@ class ConnectorSecretsTest {
           url | https://t0ken@host:443/x | https://(hidden)@host:443/x
           url | jdbc:sqlserver://db;password=ab cd;a=b | jdbc:sqlserver://db;password=(hidden);a=b
           url | jdbc:sqlserver://db;password=ab cd | jdbc:sqlserver://db;password=(hidden)
+          url | jdbc:sqlserver://db; password=ab cd;a=b | jdbc:sqlserver://db; password=(hidden);a=b
+          url | Server=x;Database Password  =  ab cd | Server=x;Database Password  =  (hidden)
+          url | Password=ab cd;Server=x | Password=(hidden);Server=x
+          url | jdbc:db2://host/db:password=ab cd; | jdbc:db2://host/db:password=(hidden);
+          url | jdbc:pg://db/x?password=ab cd&a=b | jdbc:pg://db/x?password=(hidden)&a=b
+          url | jdbc:sqlserver://db;password={a}}b;c};a=b | jdbc:sqlserver://db;password=(hidden);a=b
+          url | Server=x;Password='a''b c';a=b | Server=x;Password=(hidden);a=b
+          body | {"secret": "a\\"b c", "a": 1} | {"secret": (hidden), "a": 1}
+          options | password=a;b user=ann | password=(hidden) user=ann
+          options | password=${env:P} user=ann; | password=${env:P} user=ann;
           connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
           http.headers | Authorization: Bearer s3 | Authorization: (hidden)
           body | {"apiKey": "s 3"} | {"apiKey": (hidden)}
@@ -57,6 +68,18 @@ class ConnectorSecretsTest {
         "org.postgresql: (hidden), x(hidden), (hidden), (hidden), token=(hidden)",
         secrets.hideIn(
             "org.postgresql: postgres, xa long pin/42, a+long+pin%2F42, s@3, token=other"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jdbc:sqlserver://db;password=s3cret ;a=b",
+        "Password=s3cret;Server=x",
+        "password=s3cret user=ann;"
+      })
+  void traceLosesAPasswordWithoutWhatFollowsItInTheSetting(String url) {
+    var secrets = new ConnectorSecrets(Map.of("url", url), Set.of());
+    assertEquals("Refused '(hidden)'", secrets.hideIn("Refused 's3cret'"));
   }
 
   @Test

@@ -41,6 +41,33 @@ final class PartitionSearch {
     long round() {
       return roundOf(manifest.mark());
     }
+
+    Upload upload() {
+      List<Piece> pieces = manifest.pieces();
+      boolean hasAdded = !pieces.isEmpty() && last(pieces).key().generation() == key.generation();
+      long baseOffset = hasAdded ? last(pieces).baseOffset() : manifest.endOffset();
+      return new Upload(key, round(), baseOffset, manifest.endOffset());
+    }
+  }
+
+  /** The offsets that a piece or a manifest has added to the partition. */
+  private record Upload(ObjectKey key, long round, long baseOffset, long endOffset) {
+    static Upload of(StoredPiece stored) {
+      Piece piece = stored.piece();
+      return new Upload(piece.key(), roundOf(stored.mark()), piece.baseOffset(), piece.endOffset());
+    }
+
+    /**
+     * A later leader uses the generation or the offsets of an upload again only if the upload was
+     * never committed, or is lost. After an unclean election, the two have different records.
+     */
+    boolean replaces(Upload earlier) {
+      boolean sharesOffsets = baseOffset < earlier.endOffset && earlier.baseOffset < endOffset;
+      return round >= earlier.round
+          && key.leaderEpoch() > earlier.key.leaderEpoch()
+          && (key.generation() == earlier.key.generation()
+              || (key.generation() > earlier.key.generation() && sharesOffsets));
+    }
   }
 
   private final BucketSearch search;
@@ -116,7 +143,7 @@ final class PartitionSearch {
     FoundPartition found = listed;
     if (!uploads.isEmpty()
         && (uploads.firstKey().generation() > listed.pointer().generation()
-            || newest.filter(read -> replaces(uploads.firstKey(), read)).isPresent())) {
+            || newest.filter(read -> reusesGeneration(uploads.firstKey(), read)).isPresent())) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
       found = fromPieces(history, newest, listed).orElse(listed);
     }
@@ -277,7 +304,11 @@ final class PartitionSearch {
   private Optional<FoundPartition> fromPieces(
       History history, Optional<ReadManifest> newest, FoundPartition listed) {
     var chain = new PieceChain(search.bucket(), folder);
-    Optional<StoredPiece> last = lastPiece(chain, history, newest);
+    List<StoredPiece> stored =
+        chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+    List<Upload> own =
+        stored.stream().filter(it -> history.includes(it.mark())).map(Upload::of).toList();
+    Optional<StoredPiece> last = lastPiece(stored, own, history, newest);
     if (last.isEmpty()) {
       return Optional.empty();
     }
@@ -293,7 +324,9 @@ final class PartitionSearch {
       return Optional.empty();
     }
     long start = Math.max(logStart, run.get(0).baseOffset());
-    if (start > listed.pointer().startOffset() && start <= listed.pointer().endOffset()) {
+    long listedEnd =
+        Math.min(listed.pointer().endOffset(), newest.map(it -> keptEnd(it, own)).orElse(0L));
+    if (start > listed.pointer().startOffset() && start <= listedEnd) {
       return Optional.empty();
     }
     ObjectKey key = last.get().key().as(Kind.MANIFEST);
@@ -311,21 +344,26 @@ final class PartitionSearch {
                 "The upload before them is missing." + leftOut(pieces, lost, run, logStart)));
   }
 
+  /**
+   * @param own the pieces of the history, also those whose batches are lost
+   */
   private Optional<StoredPiece> lastPiece(
-      PieceChain chain, History history, Optional<ReadManifest> newest) {
-    List<StoredPiece> whole =
-        chain.stored().stream()
-            .filter(StoredPiece::isWhole)
-            .filter(stored -> stored.key().generation() <= maxGeneration)
-            .toList();
-    List<StoredPiece> later = newest.map(read -> following(whole, read, history)).orElse(whole);
+      List<StoredPiece> all, List<Upload> own, History history, Optional<ReadManifest> newest) {
+    List<StoredPiece> whole = all.stream().filter(StoredPiece::isWhole).toList();
+    List<StoredPiece> later = newest.map(read -> following(whole, read, own)).orElse(whole);
     hasOtherHistory |= later.stream().anyMatch(stored -> !history.includes(stored.mark()));
     Set<ObjectKey> overtaken = overtaken(later, history);
     return later.stream()
         .filter(stored -> history.includes(stored.mark()) && !overtaken.contains(stored.key()))
-        .max(
-            Comparator.comparingLong((StoredPiece stored) -> stored.piece().endOffset())
-                .thenComparing(StoredPiece::key, HIGHEST_FIRST.reversed()));
+        .sorted(
+            Comparator.comparingLong((StoredPiece stored) -> -stored.piece().endOffset())
+                .thenComparing(StoredPiece::key, HIGHEST_FIRST))
+        .filter(stored -> !isReplaced(Upload.of(stored), own))
+        .findFirst();
+  }
+
+  private static boolean isReplaced(Upload upload, List<Upload> own) {
+    return own.stream().anyMatch(other -> other.replaces(upload));
   }
 
   /** The pieces for which the history has a later round at the same or a lower generation. */
@@ -346,30 +384,26 @@ final class PartitionSearch {
   }
 
   private static List<StoredPiece> following(
-      List<StoredPiece> pieces, ReadManifest read, History history) {
-    boolean isReplaced =
-        pieces.stream().anyMatch(it -> replaces(it.key(), read) && history.includes(it.mark()));
-    return pieces.stream().filter(stored -> follows(stored, read, isReplaced)).toList();
+      List<StoredPiece> pieces, ReadManifest read, List<Upload> own) {
+    long keptEnd = keptEnd(read, own);
+    return pieces.stream().filter(stored -> follows(stored, read, keptEnd)).toList();
   }
 
-  private static boolean follows(StoredPiece stored, ReadManifest read, boolean isReplaced) {
-    boolean isOfSuccessor = isReplaced && stored.key().leaderEpoch() > read.key().leaderEpoch();
-    long keptEnd = isOfSuccessor ? committedEnd(read) : read.manifest().endOffset();
-    return (stored.key().generation() > read.key().generation() || replaces(stored.key(), read))
-        && stored.piece().endOffset() > keptEnd
+  private static boolean follows(StoredPiece stored, ReadManifest read, long keptEnd) {
+    ObjectKey key = stored.key();
+    boolean isOfSuccessor = key.leaderEpoch() > read.key().leaderEpoch();
+    return (key.generation() > read.key().generation() || reusesGeneration(key, read))
+        && stored.piece().endOffset() > (isOfSuccessor ? keptEnd : read.manifest().endOffset())
         && roundOf(stored.mark()) >= read.round();
   }
 
-  /** Where an uncommitted manifest ends without the piece that it has added. */
-  private static long committedEnd(ReadManifest read) {
-    List<Piece> pieces = read.manifest().pieces();
-    boolean hasAdded =
-        !pieces.isEmpty() && last(pieces).key().generation() == read.key().generation();
-    return hasAdded ? last(pieces).baseOffset() : read.manifest().endOffset();
+  /** Where a manifest ends, without the piece that it has added if a later leader replaced it. */
+  private static long keptEnd(ReadManifest read, List<Upload> own) {
+    Upload added = read.upload();
+    return isReplaced(added, own) ? added.baseOffset() : added.endOffset();
   }
 
-  /** A later leader uses a generation again only if its manifest was never committed. */
-  private static boolean replaces(ObjectKey upload, ReadManifest read) {
+  private static boolean reusesGeneration(ObjectKey upload, ReadManifest read) {
     return upload.generation() == read.key().generation()
         && upload.leaderEpoch() > read.key().leaderEpoch();
   }

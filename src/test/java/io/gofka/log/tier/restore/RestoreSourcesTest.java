@@ -368,20 +368,64 @@ class RestoreSourcesTest {
         plan().command().partitions().get(0).manifest());
   }
 
-  @Test
-  void allUploadsOfTheSuccessorAreTakenAlthoughTheReplacedLeaderUploadedMore() {
+  /** Offsets 0 to 9 are committed. The replaced leader's upload of 10 to 39 is not. */
+  private void replaceLeader(boolean hasPutItsManifest) {
     original.round();
     original.upload(0, 1);
     original.pieceRecords = 30;
     original.upload(0, 1);
+    if (!hasPutItsManifest) {
+      original.lose(Kind.MANIFEST, 2);
+    }
     original.pieceRecords = 10;
+    original.partitions.get(0).remove(1);
     original.generations[0]--;
     original.leaderEpoch++;
-    original.putPiece(0, 1);
-    original.upload(0, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void allUploadsOfTheSuccessorAreTakenAlthoughTheReplacedLeaderUploadedMore(boolean hasManifest) {
+    replaceLeader(hasManifest);
+    original.upload(0, 2);
     original.lose(Kind.MANIFEST, 2, 3);
 
     assertEquals("0-30 of 1", taken(plan()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void successorsUploadsAreTakenAlthoughItsFirstGenerationWasOnlyAManifest(boolean hasManifest) {
+    replaceLeader(hasManifest);
+    original.putManifest(0);
+    original.upload(0, 2);
+    original.lose(Kind.MANIFEST, 2, 3, 4);
+
+    assertEquals("0-30 of 1", taken(plan()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replacedLeadersUploadDoesNotStandInForALostUploadOfItsSuccessor(boolean hasManifest) {
+    replaceLeader(hasManifest);
+    original.upload(0, 2);
+    original.lose(Kind.MANIFEST, 2, 3);
+    original.lose(Kind.LOG, 2);
+    original.lose(Kind.META, 2);
+
+    assertEquals("20-30 of 1", taken(plan()));
+  }
+
+  @Test
+  void laterLeaderOfACopyReplacesNoUploadOfTheOriginal() {
+    Uploader copy = startCopy();
+    copy.leaderEpoch++;
+    copy.upload(0, 1);
+    original.round();
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+
+    assertEquals("0-20 of 1, 0-10 of 1", taken(plan(original.id())));
   }
 
   /** With offsets 15 to 29, ten seconds ago. The fourth upload was never committed. */

@@ -61,10 +61,18 @@ public record LogSlice(Optional<Segment> segment, int position, int length, End 
     return length == 0 || segment.orElseThrow().isVerified(position, length, nowMs);
   }
 
-  /** The bytes from a position of the segment on. */
-  public LogSlice from(int start) {
-    int skipped = Math.max(0, Math.min(length, start - position));
-    return new LogSlice(segment, position + skipped, length - skipped, end);
+  /**
+   * The same for the reader that has just had a range loaded and verified. For this reader, the
+   * range counts even if its verification has ended for other readers.
+   *
+   * @param loaded begins at or before the slice, and has no damage within the slice
+   */
+  public boolean isVerifiedWith(SegmentRange loaded, long nowMs) {
+    if (length == 0 || segment.orElseThrow() != loaded.segment()) {
+      return isVerified(nowMs);
+    }
+    int skipped = Math.max(0, Math.min(length, loaded.to() - position));
+    return new LogSlice(segment, position + skipped, length - skipped).isVerified(nowMs);
   }
 
   /** The bytes in the form that a socket sends most efficiently; the caller owns them. */

@@ -552,8 +552,8 @@ public final class Segment {
   }
 
   /** A worker is going to load and verify these bytes. */
-  public void beginVerification(int from, int to, long nowMs) {
-    verified.begin(from, to, nowMs);
+  public Verification beginVerification(int from, int to, long nowMs) {
+    return verified.begin(from, to, nowMs);
   }
 
   /** Whether a worker has yet to verify some of these bytes. */
@@ -562,12 +562,12 @@ public final class Segment {
   }
 
   /**
-   * A worker has just loaded and checked these bytes.
+   * A worker has just loaded and checked the bytes.
    *
    * @param spans what it has found
    */
-  public void endVerification(int from, int to, List<Span> spans, long nowMs) {
-    boolean isShared = verified.end(from, to);
+  public void endVerification(Verification verification, List<Span> spans, long nowMs) {
+    boolean isShared = verified.end(verification);
     for (Span span : spans) {
       if (span.isIntact() && isShared) {
         verified.add(span.from(), span.to(), nowMs);

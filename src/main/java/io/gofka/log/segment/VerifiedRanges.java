@@ -19,7 +19,7 @@ final class VerifiedRanges {
    */
   static final long JOINED_MS = 250;
 
-  private record Range(int from, int to, long atMs) {
+  record Range(int from, int to, long atMs) {
     boolean overlaps(int otherFrom, int otherTo) {
       return from < otherTo && otherFrom < to;
     }
@@ -31,7 +31,7 @@ final class VerifiedRanges {
 
   // Both have the oldest first.
   private final ArrayList<Range> ranges = new ArrayList<>(0);
-  private final ArrayList<Range> running = new ArrayList<>(0);
+  private final ArrayList<Verification> running = new ArrayList<>(0);
 
   /**
    * A worker is going to verify these bytes. It may load other bytes from the disk than an earlier
@@ -39,9 +39,13 @@ final class VerifiedRanges {
    *
    * @param nowMs monotonic
    */
-  void begin(int from, int to, long nowMs) {
+  Verification begin(int from, int to, long nowMs) {
     remove(from, to);
-    append(running, new Range(from, to, nowMs));
+    var begun = new Verification(new Range(from, to, nowMs));
+    running.removeIf(other -> !other.range.isValid(nowMs));
+    running.add(begun);
+    limit(running);
+    return begun;
   }
 
   /**
@@ -49,13 +53,13 @@ final class VerifiedRanges {
    *
    * @return whether the result may be shared
    */
-  boolean end(int from, int to) {
-    return running.removeIf(range -> range.from == from && range.to == to);
+  boolean end(Verification verification) {
+    return running.remove(verification);
   }
 
   boolean isRunning(int from, int to, long nowMs) {
-    for (Range range : running) {
-      if (range.overlaps(from, to) && range.isValid(nowMs)) {
+    for (Verification other : running) {
+      if (other.range.overlaps(from, to) && other.range.isValid(nowMs)) {
         return true;
       }
     }
@@ -63,9 +67,20 @@ final class VerifiedRanges {
   }
 
   /**
+   * Leaves out the bytes that a running verification may load again.
+   *
    * @param nowMs monotonic
    */
   void add(int from, int to, long nowMs) {
+    join(from, to, nowMs);
+    for (Verification other : running) {
+      if (other.range.isValid(nowMs)) {
+        remove(other.range.from, other.range.to);
+      }
+    }
+  }
+
+  private void join(int from, int to, long nowMs) {
     for (int i = ranges.size() - 1; i >= 0 && nowMs - ranges.get(i).atMs < JOINED_MS; i--) {
       Range range = ranges.get(i);
       if (range.from <= to && from <= range.to) {
@@ -74,16 +89,12 @@ final class VerifiedRanges {
         return;
       }
     }
-    append(ranges, new Range(from, to, nowMs));
+    ranges.removeIf(range -> !range.isValid(nowMs));
+    ranges.add(new Range(from, to, nowMs));
+    limit(ranges);
   }
 
-  private static void append(List<Range> list, Range newest) {
-    list.removeIf(range -> !range.isValid(newest.atMs));
-    list.add(newest);
-    limit(list);
-  }
-
-  private static void limit(List<Range> list) {
+  private static void limit(List<?> list) {
     while (list.size() > MAX_RANGES) {
       list.remove(0);
     }
@@ -114,7 +125,7 @@ final class VerifiedRanges {
   /** The kernel may read these bytes again, even after a running verification has seen them. */
   void invalidate(int from, int to) {
     remove(from, to);
-    running.removeIf(range -> range.overlaps(from, to));
+    running.removeIf(other -> other.range.overlaps(from, to));
   }
 
   /** Removes these bytes. Of a range that reaches beyond them, the rest stays. */

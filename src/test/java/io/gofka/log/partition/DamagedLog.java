@@ -270,8 +270,8 @@ final class DamagedLog {
       Part part = SegmentScan.around(known, start, start + length);
       SegmentScan.verify(segment.file(), partition, segment.baseOffset(), known, part);
       var intact = new Span(part.from(), part.to(), new OffsetRange(offset, end), 0, 0, true);
-      segment.beginVerification(part.from(), part.to(), 0);
-      segment.endVerification(part.from(), part.to(), List.of(intact), 0);
+      segment.endVerification(
+          segment.beginVerification(part.from(), part.to(), 0), List.of(intact), 0);
     }
     return opened.reader().find(offset, 3_000, true, end, 0);
   }

@@ -53,12 +53,31 @@ class VerifiedRangesTest {
 
   @Test
   void verificationRunsUntilItEndsOrExpires() {
-    verified.begin(40, 60, 0);
+    Verification running = verified.begin(40, 60, 0);
     assertTrue(verified.isRunning(59, 100, 0));
     assertFalse(verified.isRunning(60, 100, 0));
     assertFalse(verified.isRunning(40, 60, VerifiedRanges.VALID_MS));
-    verified.end(40, 60);
+    verified.end(running);
     assertFalse(verified.isRunning(40, 60, 0));
+  }
+
+  @Test
+  void verificationEndsNoOtherVerificationOfTheSameBytes() {
+    Verification overtaken = verified.begin(40, 60, 0);
+    verified.invalidate(0, 100);
+    Verification second = verified.begin(40, 60, 0);
+    Verification third = verified.begin(40, 60, 0);
+    assertFalse(verified.end(overtaken));
+    assertTrue(verified.end(second));
+    assertTrue(verified.end(third));
+  }
+
+  @Test
+  void resultLeavesOutTheBytesOfARunningVerification() {
+    verified.begin(40, 60, 0);
+    verified.add(0, 100, 0);
+    assertTrue(verified.cover(0, 40, 0));
+    assertFalse(verified.cover(40, 41, 0));
   }
 
   @Test

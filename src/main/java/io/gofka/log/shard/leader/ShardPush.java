@@ -10,6 +10,7 @@ import io.gofka.log.replica.LeaderMessage.Watermark;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.replica.ToFollower;
 import io.gofka.log.segment.LogSlice;
+import io.gofka.log.segment.SegmentRange;
 import io.gofka.log.shard.leader.PushedParts.Part;
 import io.gofka.log.shard.read.ReadPreparation;
 import io.gofka.log.shard.table.PartitionTable;
@@ -372,7 +373,7 @@ public final class ShardPush {
       if (needed.isPresent()) {
         prepare(channel, feed, needed.get());
       } else {
-        read(channel, feed, log, Long.MAX_VALUE);
+        read(channel, feed, Optional.empty(), Long.MAX_VALUE);
       }
     } catch (IOException failure) {
       failures.onReadFailure(partition, failure);
@@ -381,14 +382,19 @@ public final class ShardPush {
   }
 
   /**
+   * @param loaded what a worker has just verified for this follower
    * @param readableEnd the offset at which damage begins
    */
-  private void read(PushChannel channel, PushFeed feed, PartitionLog log, long readableEnd)
+  private void read(
+      PushChannel channel, PushFeed feed, Optional<SegmentRange> loaded, long readableEnd)
       throws IOException {
+    PartitionLog log = feed.partition().log();
     long endOffset = Math.min(log.logEndOffset(), readableEnd);
     long nowMs = loop.nowMs();
     LogSlice slice = log.reader().find(feed.nextOffset(), CHUNK_BYTES, true, endOffset, nowMs);
-    if (slice.length() == 0 || !slice.isVerified(nowMs)) {
+    boolean isVerified =
+        loaded.isPresent() ? slice.isVerifiedWith(loaded.get(), nowMs) : slice.isVerified(nowMs);
+    if (slice.length() == 0 || !isVerified) {
       retryLater(channel, feed); // The next batch is damaged, or has to be verified again.
       return;
     }
@@ -407,8 +413,8 @@ public final class ShardPush {
           feed.reading(false);
           needed.apply(result, failures, loop.nowMs());
           if (!feed.isEnded() && partition.isOpen()) {
-            if (needed.isLast()) {
-              readPrepared(channel, feed, result.readableEnd(feed.nextOffset()));
+            if (needed.loads().isPresent()) {
+              readPrepared(channel, feed, needed.loads(), result.readableEnd(feed.nextOffset()));
             } else {
               goOn(channel, feed);
             }
@@ -424,13 +430,14 @@ public final class ShardPush {
    * Reads at least once after a worker has loaded the data, so that the follower makes progress
    * even when the page cache is under pressure.
    */
-  private void readPrepared(PushChannel channel, PushFeed feed, long readableEnd) {
+  private void readPrepared(
+      PushChannel channel, PushFeed feed, Optional<SegmentRange> loaded, long readableEnd) {
     PartitionLog log = feed.partition().log();
     if (channel.hasRoomForFiles()
         && feed.nextOffset() >= log.logStartOffset()
         && log.reader().segmentFor(feed.nextOffset()).isIndexed()) {
       try {
-        read(channel, feed, log, readableEnd);
+        read(channel, feed, loaded, readableEnd);
       } catch (IOException failure) {
         failures.onReadFailure(feed.partition(), failure);
         retryLater(channel, feed);

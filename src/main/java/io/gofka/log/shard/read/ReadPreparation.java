@@ -9,6 +9,7 @@ import io.gofka.log.segment.SegmentRange;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.Span;
+import io.gofka.log.segment.Verification;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.platform.disk.DiskFile;
@@ -26,6 +27,7 @@ public final class ReadPreparation {
   private final DiskFile file;
   private final Optional<SegmentRange> loads;
   private final Work work;
+  private Optional<Verification> verification = Optional.empty();
 
   private interface Work {
     Result run(DiskFile file) throws IOException;
@@ -93,7 +95,7 @@ public final class ReadPreparation {
             segment,
             Optional.of(new SegmentRange(segment, part.from(), part.to())),
             file -> new Result(Optional.empty(), check.run(file, part)));
-    segment.beginVerification(part.from(), part.to(), nowMs);
+    load.verification = Optional.of(segment.beginVerification(part.from(), part.to(), nowMs));
     return Optional.of(load);
   }
 
@@ -117,15 +119,10 @@ public final class ReadPreparation {
   }
 
   /**
-   * Whether the records can be read afterwards; otherwise the loaded index will tell what else is
-   * needed.
+   * The bytes that this work loads and verifies. If there are none, the reader has to ask again
+   * what is needed.
    */
-  public boolean isLast() {
-    return loads.isPresent();
-  }
-
-  /** The bytes that this work loads and verifies. */
-  Optional<SegmentRange> loads() {
+  public Optional<SegmentRange> loads() {
     return loads;
   }
 
@@ -146,7 +143,6 @@ public final class ReadPreparation {
   public void apply(Result result, ShardFailures failures, long nowMs) {
     result.index().ifPresent(indexed -> partition.log().reader().install(segment, indexed));
     failures.onDamage(partition, segment, Span.damageOf(result.spans()));
-    loads.ifPresent(
-        range -> segment.endVerification(range.from(), range.to(), result.spans(), nowMs));
+    verification.ifPresent(ended -> segment.endVerification(ended, result.spans(), nowMs));
   }
 }

@@ -192,6 +192,7 @@ public final class ShardReads {
 
   private void attempt(ActiveRead read, int preparations) {
     long nowMs = loop.nowMs(); // Records that need no preparation now must not need it below.
+    read.forgetExpiredLoads(nowMs);
     if (preparations < MAX_PREPARATIONS) {
       List<Missing> missing = aborts.missing(read.request());
       if (!missing.isEmpty()) {
@@ -513,7 +514,6 @@ public final class ShardReads {
   private void prepare(ActiveRead read, List<Preparation> needed, int preparations) {
     active.put(read.request().readId(), read);
     List<Runnable> failed = new ArrayList<>();
-    boolean isLast = preparations + 1 == MAX_PREPARATIONS;
     work.unordered(
         () -> {
           List<Runnable> results = new ArrayList<>();
@@ -522,7 +522,7 @@ public final class ShardReads {
             try {
               ReadPreparation.Result result = preparation.work().run();
               long verifiedAtMs = loop.nowMs(); // The next partition's read may take long.
-              results.add(() -> onPrepared(read, preparation, result, verifiedAtMs, isLast));
+              results.add(() -> onPrepared(read, preparation, result, verifiedAtMs));
             } catch (IOException failure) {
               failed.add(
                   () -> {
@@ -536,7 +536,7 @@ public final class ShardReads {
         results -> {
           results.forEach(Runnable::run);
           failed.forEach(Runnable::run);
-          attempt(read, failed.isEmpty() ? preparations + 1 : MAX_PREPARATIONS);
+          attempt(read, preparations + 1);
         },
         failure -> {
           LOG.error("Failed to prepare a read", failure);
@@ -545,17 +545,12 @@ public final class ShardReads {
   }
 
   private void onPrepared(
-      ActiveRead read,
-      Preparation done,
-      ReadPreparation.Result result,
-      long verifiedAtMs,
-      boolean isLast) {
+      ActiveRead read, Preparation done, ReadPreparation.Result result, long verifiedAtMs) {
     done.work().apply(result, failures, verifiedAtMs);
-    if (!isLast && Segment.isVerificationExpired(loop.nowMs() - verifiedAtMs)) {
-      return; // The next preparation verifies the bytes again.
-    }
     long readableEnd = result.readableEnd(done.read().fetchOffset());
-    done.work().loads().ifPresent(range -> read.onLoaded(done.read(), range, readableEnd));
+    done.work()
+        .loads()
+        .ifPresent(range -> read.onLoaded(done.read(), range, readableEnd, verifiedAtMs));
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public final class ActiveRead {
   static final long NO_TIMER = -1;
 
-  private record Loaded(SegmentRange range, long readableEnd) {}
+  private record Loaded(SegmentRange range, long readableEnd, long verifiedAtMs) {}
 
   private final ReadRecords request;
   private final Consumer<List<ReadResult>> reply;
@@ -95,17 +95,27 @@ public final class ActiveRead {
   }
 
   /**
-   * A worker has loaded and checked the partition's records. That holds until this read is parked.
+   * A worker has loaded and checked the partition's records. That holds until this read is parked,
+   * or the verification expires.
    *
    * @param readableEnd the offset at which damage begins, or the largest number
+   * @param verifiedAtMs monotonic
    */
-  public void onLoaded(PartitionRead partition, SegmentRange range, long readableEnd) {
+  public void onLoaded(
+      PartitionRead partition, SegmentRange range, long readableEnd, long verifiedAtMs) {
     if (loaded.isEmpty()) {
       loaded = new HashMap<>();
     }
-    loaded.put(partition, new Loaded(range, readableEnd));
+    loaded.put(partition, new Loaded(range, readableEnd, verifiedAtMs));
     if (readableEnd <= partition.fetchOffset()) {
       onUnreadable(partition.partition());
+    }
+  }
+
+  /** While a worker read other partitions, the records may have left the page cache. */
+  public void forgetExpiredLoads(long nowMs) {
+    if (!loaded.isEmpty()) {
+      loaded.values().removeIf(each -> Segment.isVerificationExpired(nowMs - each.verifiedAtMs));
     }
   }
 
@@ -121,10 +131,8 @@ public final class ActiveRead {
    * @param slice ends before the {@link #readableEnd}
    */
   public boolean isVerified(PartitionRead partition, LogSlice slice, long nowMs) {
-    if (slice.length() == 0 || !hasLoaded(partition, slice.segment().orElseThrow())) {
-      return slice.isVerified(nowMs);
-    }
-    return slice.from(loaded.get(partition).range.to()).isVerified(nowMs);
+    Loaded found = loaded.isEmpty() ? null : loaded.get(partition);
+    return found == null ? slice.isVerified(nowMs) : slice.isVerifiedWith(found.range, nowMs);
   }
 
   /** See {@link #onLoaded}. */

@@ -15,6 +15,9 @@ import io.gofka.log.message.CleanLog;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.shard.ReplicatedShards;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.ForwardingDisk;
+import io.gofka.platform.disk.ForwardingFile;
 import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -93,6 +96,42 @@ class ReplicatedShardsTest {
     cluster.settle();
     cluster.assertEqualLogs(t);
     assertEquals(List.of(1, 2, 3), cluster.state(t).isr());
+  }
+
+  @Test
+  void followersThatCatchUpFromTheSameOffsetNeverPause() throws IOException {
+    TopicIdPartition t = cluster.lead("t", 1, 1, 1);
+    cluster.fill(t, 1 << 20, 50 * KIB);
+    one.host().elapse(60_000);
+    connectAll();
+    assertEquals(one.log(t).logEndOffset(), two.log(t).logEndOffset());
+    assertEquals(one.log(t).logEndOffset(), cluster.broker(3).log(t).logEndOffset());
+  }
+
+  @Test
+  void followerNeverPausesForAColdReadBehindIt() throws IOException {
+    one.use(
+        new ForwardingDisk(one.disk()) {
+          @Override
+          public DiskFile open(String file) throws IOException {
+            return new ForwardingFile(super.open(file)) {
+              @Override
+              public boolean isResident(long position, int length) {
+                return false;
+              }
+            };
+          }
+        });
+    one.restart();
+    TopicIdPartition t = cluster.lead("t", 1, 1, 1);
+    cluster.fill(t, 1 << 20, 50 * KIB);
+    cluster.connect(1, 2);
+    cluster.settle();
+    cluster.cut(1, 2);
+    cluster.fill(t, 1 << 20, 50 * KIB);
+    one.host().elapse(60_000);
+    connectAll();
+    cluster.assertEqualLogs(t);
   }
 
   /** KAFKA-6975: what the leader sends begins before the follower's log does. */

@@ -196,11 +196,11 @@ final class CachedShard {
 
     @Override
     public void read(ByteBuffer target, long position) throws IOException {
-      if (unreadableFiles.contains(name)) {
-        throw new IOException("Input/output error");
-      }
       if (events.containsKey(name)) {
         events.remove(name).run();
+      }
+      if (unreadableFiles.contains(name)) {
+        throw new IOException("Input/output error");
       }
       if (host.isOnWorker()) {
         counts.bytesReadByWorkers += target.remaining();

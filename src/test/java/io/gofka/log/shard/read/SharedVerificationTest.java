@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,79 @@ class SharedVerificationTest {
     assertRefused(shard.beginFetch(List.of(CachedShard.read(first, DAMAGED)), MIB));
   }
 
+  @Test
+  void overtakenVerificationIsNotSharedAlthoughAnotherOfItsRecordsHasBegun() {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    var ofDamage = List.of(CachedShard.read(first, DAMAGED));
+    beginFetchWithSlowPartition(
+        first,
+        () -> {
+          shard.evict();
+          shard.beginFetch(List.of(CachedShard.read(first, DAMAGED - 20)), MIB);
+          shard.reload(first, (DAMAGED - 10) * BATCH_BYTES);
+          shard.beginFetch(ofDamage, MIB);
+        });
+    shard.host.runBeside();
+    assertRefused(shard.beginFetch(ofDamage, MIB));
+  }
+
+  @Test
+  void recordsAreVerifiedAgainAfterASlowReadInALaterPreparation() throws IOException {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    TopicIdPartition slow = withoutIndexInMemory("slow");
+    shard.fetch(first, 0);
+    shard.host.runAll();
+    List<ReadResult> answer = beginFetchOfBoth(first, slow);
+    shard.host.runBeside();
+    shard.beforeRead(
+        slow,
+        () -> {
+          damage(first);
+          shard.host.elapse(5_000);
+        });
+    assertRefused(answer);
+  }
+
+  @Test
+  void recordsWhoseVerificationExpiresInTheLastPreparationAreLeftOut() {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    TopicIdPartition second = shard.fill("second", 1);
+    shard.evictLater();
+    List<ReadResult> answer = beginFetchOfBoth(first, second);
+    for (TopicIdPartition slow : List.of(second, first, second)) {
+      assertEquals(List.of(), answer);
+      shard.beforeRead(slow, () -> shard.host.elapse(5_000));
+      shard.host.runBeside();
+    }
+    assertEquals(0, answer.get(0).records().size());
+    assertEquals(BATCH_BYTES, answer.get(1).records().size());
+  }
+
+  @Test
+  void partitionThatFailsSlowlyLeavesTheOthersTheirRecords() throws IOException {
+    TopicIdPartition first = shard.fill("first", BATCHES);
+    TopicIdPartition failing = withoutIndexInMemory("failing");
+    Files.delete(directory.resolve(LogFiles.index(failing.toString(), 0)));
+    shard.fetch(first, 0);
+    shard.host.runAll();
+    shard.failReads(failing);
+    shard.beforeRead(failing, () -> shard.host.elapse(5_000));
+    List<ReadResult> answer = beginFetchOfBoth(first, failing);
+    shard.host.runAll();
+    assertEquals(MIB / BATCH_BYTES * BATCH_BYTES, answer.get(0).records().size());
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, answer.get(1).error());
+  }
+
+  /** Restarts the shard. */
+  private TopicIdPartition withoutIndexInMemory(String topic) throws IOException {
+    TopicIdPartition created = shard.fixture.create(topic, Map.of("segment.bytes", "" + MIB));
+    shard.fill(created, 15);
+    assertTrue(shard.fixture.stop());
+    shard.fixture.start();
+    shard.evictLater();
+    return created;
+  }
+
   /** The first partition is damaged after its verification, while the worker reads the second. */
   private List<ReadResult> beginFetchWithSlowPartition(TopicIdPartition first, Runnable meanwhile) {
     TopicIdPartition slow = shard.fill("slow", 1);
@@ -125,8 +200,12 @@ class SharedVerificationTest {
           damage(first);
           meanwhile.run();
         });
+    return beginFetchOfBoth(first, slow);
+  }
+
+  private List<ReadResult> beginFetchOfBoth(TopicIdPartition first, TopicIdPartition second) {
     return shard.beginFetch(
-        List.of(CachedShard.read(first, DAMAGED), CachedShard.read(slow, 0)), 4 * MIB);
+        List.of(CachedShard.read(first, DAMAGED), CachedShard.read(second, 0)), 4 * MIB);
   }
 
   @Test

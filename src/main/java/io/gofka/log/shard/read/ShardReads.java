@@ -193,13 +193,18 @@ public final class ShardReads {
   private void attempt(ActiveRead read, int preparations) {
     long nowMs = loop.nowMs(); // Records that need no preparation now must not need it below.
     read.forgetExpiredLoads(nowMs);
-    if (preparations < MAX_PREPARATIONS) {
+    // Counted separately: a partition with a damaged index must leave the others their
+    // preparations.
+    if (read.abortLoads() < MAX_PREPARATIONS) {
       List<Missing> missing = aborts.missing(read.request());
       if (!missing.isEmpty()) {
         active.put(read.request().readId(), read);
-        aborts.load(missing, () -> attempt(read, preparations + 1));
+        read.onAbortLoad();
+        aborts.load(missing, () -> attempt(read, preparations));
         return;
       }
+    }
+    if (preparations < MAX_PREPARATIONS) {
       List<Preparation> needed = preparations(read, preparations < MAX_PREPARATIONS - 1, nowMs);
       if (!needed.isEmpty()) {
         prepare(read, needed, preparations);

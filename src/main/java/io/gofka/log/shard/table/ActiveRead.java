@@ -32,6 +32,7 @@ public final class ActiveRead {
   private Map<Part, ReadRemote.Result> remote = Map.of();
   private Map<PartitionRead, Loaded> loaded = Map.of();
   private int preparedPartitions = Integer.MAX_VALUE;
+  private int abortLoads;
   private boolean preparesAll;
   private boolean hasAskedRemote;
   private boolean parked;
@@ -141,6 +142,16 @@ public final class ActiveRead {
     return found == null ? Long.MAX_VALUE : found.readableEnd;
   }
 
+  /** A worker is going to load aborted transactions for this read. */
+  public void onAbortLoad() {
+    abortLoads++;
+  }
+
+  /** Since this read began, or was last parked. */
+  public int abortLoads() {
+    return abortLoads;
+  }
+
   /** Only the first {@code count} partitions of the request may return records. */
   public void preparedPartitions(int count) {
     preparedPartitions = count;
@@ -167,6 +178,7 @@ public final class ActiveRead {
   public void park(long available, long itsTimer) {
     releaseRemote();
     loaded = Map.of();
+    abortLoads = 0;
     parked = true;
     availableBytes = available;
     timer = itsTimer;

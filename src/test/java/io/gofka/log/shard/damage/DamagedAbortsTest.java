@@ -6,8 +6,15 @@ import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.CopyBatches.Copy;
+import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.Form;
+import io.gofka.log.message.ReadRecords.IsolationLevel;
+import io.gofka.log.message.ReadRecords.PartitionRead;
+import io.gofka.log.message.ReadResult;
 import io.gofka.log.segment.AbortedTransaction;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -68,6 +75,31 @@ class DamagedAbortsTest {
 
     shards.assertRepaired();
     assertAborted(first, marker);
+  }
+
+  @Test
+  void otherPartitionsOfAFetchGetTheirRecords() throws IOException {
+    long first = shards.putInTransaction(7, "key");
+    damageWithIndex(shards.end(7, ABORT));
+    shards.isolate(1);
+    TopicIdPartition healthy = shards.cluster.lead("healthy", 1, 1, 1);
+    shards.cluster.fill(healthy, 100, 100);
+    shards.broker(1).host().elapse(60_000);
+
+    var partitions =
+        List.of(
+            new PartitionRead(healthy, 0, 1_000, -1, -1),
+            new PartitionRead(shards.id, first, 1_000, -1, -1));
+    var request =
+        new ReadRecords(1, partitions, 1, 10_000, 0, IsolationLevel.READ_COMMITTED, Form.BUFFER);
+    List<ReadResult> answer = new ArrayList<>();
+    shards.broker(1).shard().reads().read(request, answer::addAll);
+    shards.cluster.work();
+    long healthyBytes = answer.get(0).records().size();
+    answer.forEach(result -> result.records().release());
+
+    assertEquals(shards.broker(1).bytes(healthy).length, healthyBytes);
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, answer.get(1).error());
   }
 
   @Test

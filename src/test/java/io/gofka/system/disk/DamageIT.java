@@ -106,8 +106,19 @@ class DamageIT {
 
   @Test
   void replicasThatAreDamagedAtDifferentPlacesRepairEachOther() throws Exception {
+    repairBesideABrokerOf(GofkaProcess.jar());
+  }
+
+  @InLongRuns
+  @Test
+  void brokerOfTheLastReleaseGivesAndGetsCopies() throws Exception {
+    repairBesideABrokerOf(EarlierRelease.LATEST.jar());
+  }
+
+  private static void repairBesideABrokerOf(Path jar) throws Exception {
     var settings = BrokerSettings.ofCluster("damage", "128m");
     try (Cluster cluster = Cluster.combined(3, settings)) {
+      ((GofkaProcess) cluster.node(3)).replaceJar(jar);
       writeAndRestart(cluster, List.of(1, 2, 3));
       Broker leader = cluster.node(1);
       damage(leader, 15);
@@ -140,10 +151,21 @@ class DamageIT {
 
   @Test
   void rangeWithoutAGoodCopyIsNamedUntilItIsGivenUp() throws Exception {
+    giveUpDamageThatIsFoundBy(GofkaProcess.jar());
+  }
+
+  @InLongRuns
+  @Test
+  void damageThatTheLastReleaseHasFoundIsKnownAfterAnUpgrade() throws Exception {
+    giveUpDamageThatIsFoundBy(EarlierRelease.LATEST.jar());
+  }
+
+  private static void giveUpDamageThatIsFoundBy(Path jar) throws Exception {
     var settings = BrokerSettings.ofCluster("damage-alone", "128m").allowingInLog(FAILED_REPAIR);
     try (Cluster cluster = Cluster.combined(1, settings)) {
+      var node = (GofkaProcess) cluster.node(1);
+      node.replaceJar(jar);
       writeAndRestart(cluster, List.of(1));
-      Broker node = cluster.node(1);
       damage(node, 45);
       String range = "orders-0 on broker 1, offsets 40 to 49";
       String remedy = "scrub orders --give-up";
@@ -160,6 +182,7 @@ class DamageIT {
           () -> fetch(node, "/api/v1/views/events").contains("has damaged records in 1 replica"));
 
       cluster.stop();
+      node.replaceJar(GofkaProcess.jar());
       cluster.start();
       assertHas("Damaged: " + range, gofka(node, 1, "scrub --status"));
       assertHas(range, gofka(node, 1, "scrub orders")); // Waits for the repair to fail.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -91,6 +92,7 @@ class ElectWithoutIT {
   }
 
   @Test
+  @InLongRuns
   void controllerOfRelease030IsNamedInTheRefusal() throws Exception {
     ((GofkaProcess) cluster.node(1)).replaceJar(EarlierRelease.V0_3_0.jar());
     stopTheOnlyInSyncReplica();

@@ -103,12 +103,23 @@ class SetAsideIT {
 
   @Test
   void recordsThatAnUncleanElectionDropsArePrintedAndProducedAgain() throws Exception {
+    produceAgainWhatIsSetAsideBy(GofkaProcess.jar());
+  }
+
+  @InLongRuns
+  @Test
+  void recordsThatTheLastReleaseHasSetAsideAreProducedAgainAfterAnUpgrade() throws Exception {
+    produceAgainWhatIsSetAsideBy(EarlierRelease.LATEST.jar());
+  }
+
+  private void produceAgainWhatIsSetAsideBy(Path jar) throws Exception {
     var settings =
         BrokerSettings.ofCluster("set-aside", "128m")
             .with("transaction.state.log.replication.factor", "1")
             .with("transaction.state.log.min.isr", "1")
             .with("transaction.state.log.num.partitions", "1");
     try (Cluster cluster = Cluster.separate(1, 2, settings)) {
+      cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(jar));
       cluster.start();
       Broker first = cluster.node(FIRST);
       Broker second = cluster.node(SECOND);
@@ -136,6 +147,13 @@ class SetAsideIT {
       first.allowInLog("orders-0: records from 1 on are lost");
       first.start();
       awaitIsr(second, FIRST, SECOND);
+      for (Broker node : cluster.nodes()) {
+        if (((GofkaProcess) node).replaceJar(GofkaProcess.jar())) {
+          node.stop();
+          node.start();
+          awaitIsr(second, FIRST, SECOND);
+        }
+      }
 
       JsonArray folders =
           new JsonObject(gofka(second, 0, "set-aside --json").out()).getJsonArray("folders");

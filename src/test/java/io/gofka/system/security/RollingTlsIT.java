@@ -101,7 +101,16 @@ class RollingTlsIT {
 
   @Test
   void separateRolesTurnTlsOffBesideTheEarlierRelease() throws Exception {
-    Path earlier = EarlierRelease.LATEST.jar();
+    turnTlsOffBeside(EarlierRelease.LATEST.jar());
+  }
+
+  /** That release can't work both with and without TLS. */
+  @Test
+  void separateRolesTurnTlsOffBesideRelease030() throws Exception {
+    turnTlsOffBeside(EarlierRelease.V0_3_0.jar());
+  }
+
+  private void turnTlsOffBeside(Path earlier) throws Exception {
     use(required);
     try (var cluster = Cluster.separate(1, 3, SETTINGS, it -> new GofkaProcess(it, environment))) {
       cluster.nodes().forEach(node -> install(node, earlier));

@@ -82,6 +82,13 @@ class ReleasedDataIT {
     openDataOf(EarlierRelease.V0_2_0, killed);
   }
 
+  @InLongRuns
+  @ParameterizedTest(name = "killed: {0}")
+  @ValueSource(booleans = {false, true})
+  void dataOfRelease030OpensToo(boolean killed) throws Exception {
+    openDataOf(EarlierRelease.V0_3_0, killed);
+  }
+
   private void openDataOf(EarlierRelease release, boolean killed) throws Exception {
     try (var node = new GofkaProcess(settings())) {
       node.replaceJar(release.jar());

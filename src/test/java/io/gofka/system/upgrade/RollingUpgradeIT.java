@@ -65,6 +65,12 @@ class RollingUpgradeIT {
 
   @InLongRuns
   @Test
+  void clientsHearNothingOfAnUpgradeFromRelease030AndOfTheWayBack() throws Exception {
+    upgradeAndGoBack(EarlierRelease.V0_3_0.jar());
+  }
+
+  @InLongRuns
+  @Test
   void clientsHearNothingOfAnUpgradeFromRelease020AndOfTheWayBack() throws Exception {
     upgradeAndGoBack(EarlierRelease.V0_2_0.jar());
   }
@@ -94,9 +100,7 @@ class RollingUpgradeIT {
     }
   }
 
-  /**
-   * Leaves the file {@code scrub-state}, which earlier releases don't know, in each log's folder.
-   */
+  /** Leaves the file {@code scrub-state} in each log's folder. Releases before 0.4.0 ignore it. */
   private static void scrub(Cluster cluster, String topic) {
     String[] words = {"scrub", topic, "--timeout", "600", "-b", cluster.bootstrap()};
     var result = ForkedProcess.run(GofkaProcess.shortLived("64m", List.of(), words), Hang.LIMIT);
@@ -114,9 +118,9 @@ class RollingUpgradeIT {
           var admin = new AdminLoad(cluster.bootstrap(), "features-admin")) {
         load.start();
         load.awaitProgress();
-        replace(List.of(cluster.node(1), cluster.node(2)), NOW, load, admin);
+        upgradeFromBefore020(List.of(cluster.node(1), cluster.node(2)), load, admin);
         assertFeaturesStayOff(cluster);
-        replace(cluster.nodes(), NOW, load, admin);
+        upgradeFromBefore020(cluster.nodes(), load, admin);
         finish(cluster);
         assertRefused((GofkaProcess) cluster.node(3), before);
         load.awaitProgress();
@@ -139,11 +143,11 @@ class RollingUpgradeIT {
         load.start();
         load.awaitProgress();
         var controllers = List.of(cluster.node(1), cluster.node(2), cluster.node(NODES));
-        replace(controllers, NOW, load, admin);
+        upgradeFromBefore020(controllers, load, admin);
         replace(controllers, before, load, admin);
         List<Broker> brokersFirst = new ArrayList<>(cluster.nodes());
         Collections.reverse(brokersFirst);
-        replace(brokersFirst, NOW, load, admin);
+        upgradeFromBefore020(brokersFirst, load, admin);
         assertTransactionCommits(cluster);
         load.awaitProgress();
         assertEquals(List.of(), admin.endAndCheck());
@@ -153,17 +157,39 @@ class RollingUpgradeIT {
     }
   }
 
-  /** Exchanges those of the nodes that have another jar. */
+  /** Restarts each node that has another jar, while all clients work. */
   private static void replace(
       Collection<Broker> nodes, Path jar, ReplicatedLoad load, AdminLoad admin) throws Exception {
+    replace(nodes, jar, load, admin, Broker::stop);
+  }
+
+  /** Before release 0.2.0, a controller hands over before its own disk has the last change. */
+  private static void upgradeFromBefore020(
+      Collection<Broker> nodes, ReplicatedLoad load, AdminLoad admin) throws Exception {
+    replace(
+        nodes,
+        NOW,
+        load,
+        admin,
+        node -> {
+          if (admin.activeController() == ((GofkaProcess) node).id()) {
+            admin.betweenRounds(node::stop);
+          } else {
+            node.stop();
+          }
+        });
+  }
+
+  private interface Stop {
+    void of(Broker node) throws Exception;
+  }
+
+  private static void replace(
+      Collection<Broker> nodes, Path jar, ReplicatedLoad load, AdminLoad admin, Stop stop)
+      throws Exception {
     for (Broker node : nodes) {
       if (((GofkaProcess) node).replaceJar(jar)) {
-        if (jar.equals(NOW) && admin.activeController() == ((GofkaProcess) node).id()) {
-          // The earlier releases hand over before their own disk has the last change.
-          admin.betweenRounds(node::stop);
-        } else {
-          node.stop();
-        }
+        stop.of(node);
         load.awaitProgress();
         node.start();
         load.awaitInSync();

@@ -45,7 +45,7 @@ if [ ! target/test-class-path.txt -nt pom.xml ]; then
 fi
 
 # Nodes would inherit these variables and take them for settings.
-options=(-Xmx1g -XX:+UseParallelGC)
+options=(-Xmx1g -XX:+UseParallelGC -XX:-UseDynamicNumberOfCompilerThreads)
 for name in "${!GOFKA_BENCH_@}"; do
   options+=("-D$name=${!name}")
   unset "$name"

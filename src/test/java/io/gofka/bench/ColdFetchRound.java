@@ -16,12 +16,17 @@ import java.util.function.Function;
  * from the disk. Fails unless the broker has really read the disk.
  */
 final class ColdFetchRound implements Round {
+  /** On a virtual machine, the process that first touches a new page of the cache pays for it. */
+  private static final String SUM = "CPU per GB, of the broker and the consumer together";
+
   private static final String CACHED = "Fetch from the page cache: ";
   private static final Measure CACHED_RATE = Measure.forInformation(CACHED + "rate", "MB/s");
   private static final Measure CACHED_CPU = Measure.forInformation(CACHED + "CPU per GB", "s");
+  private static final Measure CACHED_SUM = Measure.forInformation(CACHED + SUM, "s");
   private static final String COLD = "Fetch from the disk: ";
   private static final Measure COLD_RATE = Measure.atLeast(COLD + "rate", "MB/s", 1.2);
   private static final Measure COLD_CPU = Measure.atMost(COLD + "CPU per GB", "s", 0.7);
+  private static final Measure COLD_SUM = Measure.forInformation(COLD + SUM, "s");
 
   private static final String TOPIC = "history";
   private static final long BYTES = (long) (Comparison.gigabytes(1) * 1e9);
@@ -30,7 +35,7 @@ final class ColdFetchRound implements Round {
   private static final double MIN_SHARE_FROM_DISK = 0.9;
 
   private interface Preparation {
-    void run() throws IOException;
+    void run() throws IOException, InterruptedException;
   }
 
   @Override
@@ -40,14 +45,17 @@ final class ColdFetchRound implements Round {
     try (Broker broker = process.apply(settings)) {
       broker.start();
       var load = new Load(broker.bootstrap());
+      load.warmUpFetches();
       load.createTopic(TOPIC);
       load.checkStored(TOPIC, load.produce(TOPIC, BYTES, BATCH_BYTES, "none"));
       evict(broker);
       load.consume(TOPIC, BYTES); // For the compilers, also those of the consumer.
-      results.putAll(passes(broker, load, () -> {}, CACHED_RATE, CACHED_CPU));
+      results.putAll(
+          passes(
+              broker, load, Load::awaitExpiryOfVerifications, CACHED_RATE, CACHED_CPU, CACHED_SUM));
 
       long before = ProcessStats.bytesReadFromDisk(broker.pid());
-      results.putAll(passes(broker, load, () -> evict(broker), COLD_RATE, COLD_CPU));
+      results.putAll(passes(broker, load, () -> evict(broker), COLD_RATE, COLD_CPU, COLD_SUM));
       long fromDisk = ProcessStats.bytesReadFromDisk(broker.pid()) - before;
       if (fromDisk < MIN_SHARE_FROM_DISK * PASSES * BYTES) {
         throw new AssertionError(
@@ -59,19 +67,24 @@ final class ColdFetchRound implements Round {
   }
 
   private static Map<Measure, Double> passes(
-      Broker broker, Load load, Preparation preparation, Measure rate, Measure cost)
-      throws IOException {
+      Broker broker, Load load, Preparation preparation, Measure rate, Measure cost, Measure sum)
+      throws IOException, InterruptedException {
+    long consumer = ProcessHandle.current().pid();
     double ms = 0;
     CpuTime cpu = CpuTime.NONE;
+    CpuTime ofConsumer = CpuTime.NONE;
     for (int pass = 0; pass < PASSES; pass++) {
       preparation.run();
       CpuTime before = CpuTime.of(broker);
+      CpuTime consumerBefore = CpuTime.of(consumer);
       ms += load.consume(TOPIC, BYTES);
+      ofConsumer = ofConsumer.plus(CpuTime.of(consumer).minus(consumerBefore));
       cpu = cpu.plus(CpuTime.of(broker).minus(before));
     }
     var results = new LinkedHashMap<Measure, Double>();
     results.put(rate, PASSES * BYTES / 1e3 / ms);
     results.putAll(cpu.per(PASSES * BYTES / 1e9).as(cost));
+    results.putAll(cpu.plus(ofConsumer).per(PASSES * BYTES / 1e9).as(sum));
     return results;
   }
 

@@ -34,9 +34,6 @@ final class FanOutRound {
   private static final int RECORDS_PER_SECOND = 5_000;
   private static final int TAIL_RECORDS = Scale.of(10 * RECORDS_PER_SECOND);
 
-  /** After this time, Gofka verifies records again that it has verified before. */
-  private static final Duration AGING = Duration.ofSeconds(6);
-
   private FanOutRound() {}
 
   static Map<Measure, Double> run(Broker fresh) throws Exception {
@@ -52,12 +49,13 @@ final class FanOutRound {
   }
 
   private static Map<Measure, Double> replay(Broker broker, Load load) throws Exception {
+    load.warmUpFetches();
     load.createTopic("replayed");
     long records = load.produce("replayed", REPLAY_BYTES, BATCH_BYTES, "none");
     try (var groups = new Groups(broker.bootstrap(), "replayed")) {
       groups.beginReading(records);
       groups.await(); // For the compilers.
-      Thread.sleep(AGING.toMillis());
+      Load.awaitExpiryOfVerifications();
 
       CpuTime before = CpuTime.of(broker);
       long begin = System.nanoTime();

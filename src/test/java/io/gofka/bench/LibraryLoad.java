@@ -13,18 +13,18 @@ import java.util.concurrent.locks.LockSupport;
 public final class LibraryLoad {
   static final int PARTITIONS = 3;
 
-  private static final int MIN_WARM_UP_PASSES = 3;
-  private static final int PASSES = 3;
-  static final int MIN_PASSES = MIN_WARM_UP_PASSES + PASSES;
+  /** Takes the records of a producer's {@link WarmUp}, and keeps only the newest. */
+  static final String WARM_UP_TOPIC = "warm-up";
+
+  private static final int MIN_WARM_UP_WINDOWS = 2;
+
+  /** Of each window. */
+  static final int PASSES = 6;
 
   private static final long INTERVAL_NANOS = 1_000_000;
 
-  /**
-   * Of the passes after the {@link WarmUp}.
-   *
-   * @param allRecords with those of the warm-up
-   */
-  record Cost(long allRecords, double recordsPerSecond, CpuTime microsPerRecord) {
+  /** Of the passes after the {@link WarmUp}. */
+  record Cost(long records, double recordsPerSecond, CpuTime microsPerRecord) {
     static Cost parse(String line) {
       double[] numbers = Arrays.stream(line.split(" ")).mapToDouble(Double::parseDouble).toArray();
       return new Cost(
@@ -36,7 +36,7 @@ public final class LibraryLoad {
       return String.format(
           Locale.ROOT,
           "%d %.0f %.4f %.4f %.4f",
-          allRecords,
+          records,
           recordsPerSecond,
           cpu.user(),
           cpu.kernel(),
@@ -54,9 +54,15 @@ public final class LibraryLoad {
     byte[][] values = Payloads.of(recordBytes);
     try (Library library = Library.open(args[0], args[1], args[4])) {
       switch (args[2]) {
-        case "produce" -> measure(records, warmUpMs, () -> library.produce(topic, records, values));
-        case "consume" ->
-            measure(records, warmUpMs, () -> consume(library, topic, records, recordBytes));
+        case "produce" -> {
+          warmUp(records, warmUpMs, () -> library.produce(WARM_UP_TOPIC, records, values));
+          measure(records, () -> library.produce(topic, records, values));
+        }
+        case "consume" -> {
+          Runnable pass = () -> consume(library, topic, records, recordBytes);
+          warmUp(records, warmUpMs, pass);
+          measure(records, pass);
+        }
         default -> latency(library, topic, records, recordBytes);
       }
     } catch (Exception | AssertionError failure) {
@@ -76,31 +82,29 @@ public final class LibraryLoad {
     }
   }
 
-  private static void measure(int records, long warmUpMs, Runnable pass) throws Exception {
+  private static void warmUp(int records, long limitMs, Runnable pass) throws Exception {
     long begin = System.nanoTime();
-    WarmUp warmUp =
-        WarmUp.run(
-            () -> Figures.sinceMs(begin) >= warmUpMs,
-            MIN_WARM_UP_PASSES,
-            () -> window(records, 1, pass));
-    WarmUp.Window warm = window(records, PASSES, pass);
+    WarmUp.run(
+        () -> Figures.sinceMs(begin) >= limitMs, MIN_WARM_UP_WINDOWS, () -> window(records, pass));
+  }
+
+  private static void measure(int records, Runnable pass) {
+    WarmUp.Window warm = window(records, pass);
     var cost =
         new Cost(
-            (long) warmUp.windows().size() * records + warm.records(),
-            warm.records() / warm.seconds(),
-            warm.cpu().per(warm.records() / 1e6));
+            warm.records(), warm.records() / warm.seconds(), warm.cpu().per(warm.records() / 1e6));
     System.out.println(cost.line());
   }
 
-  private static WarmUp.Window window(int recordsPerPass, int passes, Runnable pass) {
+  private static WarmUp.Window window(int recordsPerPass, Runnable pass) {
     long pid = ProcessHandle.current().pid();
     CpuTime before = CpuTime.of(pid);
     long begin = System.nanoTime();
-    for (int i = 0; i < passes; i++) {
+    for (int i = 0; i < PASSES; i++) {
       pass.run();
     }
     return new WarmUp.Window(
-        (long) passes * recordsPerPass,
+        (long) PASSES * recordsPerPass,
         Figures.sinceMs(begin) / 1e3,
         CpuTime.of(pid).minus(before));
   }

@@ -22,8 +22,11 @@ import java.util.Map;
 final class LibraryRound {
   private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
   private static final String TOPIC = "records";
-  private static final int WARM_UP_LIMIT_MS = Scale.of(4_000);
+  private static final int WARM_UP_LIMIT_MS = Scale.of(15_000);
   private static final long BARE_BYTES = Scale.of(50_000_000L);
+
+  private static final Map<String, String> ONLY_THE_NEWEST =
+      Map.of("segment.bytes", Integer.toString(128 << 20), "retention.bytes", "1");
 
   private static final Measure LATENCY =
       Measure.atMost("End-to-end p99 at 1,000 records/s", "ms", 0.7);
@@ -39,7 +42,7 @@ final class LibraryRound {
     }
 
     int perConsumerPass() {
-      return perPass * LibraryLoad.MIN_PASSES;
+      return perPass * LibraryLoad.PASSES;
     }
 
     String title(String role) {
@@ -101,8 +104,13 @@ final class LibraryRound {
     }
     List<Client> clients = clients();
     try (Broker broker =
-        new GofkaProcess(Comparison.GOFKA.with("log.segment.delete.delay.ms", "0"))) {
+        new GofkaProcess(
+            Comparison.GOFKA
+                .with("log.segment.delete.delay.ms", "0")
+                .with("log.retention.check.interval.ms", "200"))) {
       broker.start();
+      FsyncLoad.createTopic(
+          broker.bootstrap(), LibraryLoad.WARM_UP_TOPIC, LibraryLoad.PARTITIONS, ONLY_THE_NEWEST);
       var round = new LibraryRound(broker, clients);
       for (int i = 0; i < rounds; i++) {
         for (Records records : kinds) {
@@ -158,7 +166,7 @@ final class LibraryRound {
       written.add(topic);
       PageCache.empty();
       var cost = LibraryLoad.Cost.parse(fork(client, "produce", topic, records, records.perPass()));
-      load.checkStored(topic, cost.allRecords());
+      load.checkStored(topic, cost.records());
       add(client, records.rate("Producer"), records.producerCost(), cost);
     }
     for (Client client : clients) {

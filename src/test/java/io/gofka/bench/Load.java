@@ -36,6 +36,11 @@ final class Load {
   private static final int RATE_PER_SECOND = 1_000;
   private static final long LIMIT_NANOS = Duration.ofMinutes(2).toNanos();
 
+  private static final long WARM_UP_BYTES = Scale.of(120_000_000L);
+  private static final int WARM_UP_BATCH_BYTES = 4_096;
+  private static final int WARM_UP_PASSES = 3;
+  private static final Duration VERIFICATION_EXPIRY = Duration.ofSeconds(6);
+
   private final String bootstrap;
   private final Map<String, Object> common;
   private final byte[][] payloads = Payloads.of(RECORD_BYTES);
@@ -176,6 +181,24 @@ final class Load {
    */
   double consume(String topic, long bytes) {
     return consume(topic, bytes, Map.of("max.poll.records", 10_000));
+  }
+
+  /**
+   * Gets the brokers' code for fetches compiled. A replay doesn't: a GB takes only 250 fetches.
+   * Writes and reads a topic of its own.
+   */
+  void warmUpFetches() throws Exception {
+    String topic = "warm-up";
+    createTopic(topic);
+    produce(topic, WARM_UP_BYTES, WARM_UP_BATCH_BYTES, "none");
+    for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+      consume(topic, WARM_UP_BYTES, Map.of("max.partition.fetch.bytes", WARM_UP_BATCH_BYTES));
+    }
+  }
+
+  /** Afterwards Gofka verifies the records again that it has verified for an earlier pass. */
+  static void awaitExpiryOfVerifications() throws InterruptedException {
+    Thread.sleep(VERIFICATION_EXPIRY.toMillis());
   }
 
   /** Reads all of a topic with as many requests as it has batches, roughly. */

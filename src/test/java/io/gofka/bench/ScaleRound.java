@@ -24,6 +24,11 @@ final class ScaleRound {
       Measure.atMost("Creating " + TOPICS.inWords() + " in one burst", "ms", 0.2);
   private static final Measure FIRST_RATE = Measure.atLeast(FIRST + "rate", "records/s", 1.5);
   private static final Measure FIRST_CPU = Measure.forInformation(FIRST + "CPU", "s");
+
+  /** Kafka creates the files with the topic, and Gofka until the first records are written. */
+  private static final Measure BOTH_CPU =
+      Measure.forInformation(FIRST + "CPU, together with the creation", "s");
+
   private static final Measure MEMORY =
       Measure.atMost("Resident memory with these partitions", "MiB", 0.4);
   private static final Measure STOP = Measure.atMost("Clean stop with these partitions", "ms", 0.2);
@@ -129,13 +134,16 @@ final class ScaleRound {
     FirstAnswer.await(broker);
     try (Admin admin = admin()) {
       admin.describeCluster().nodes().get(); // The client's own start is no part of it.
+      CpuTime beforeCreation = CpuTime.of(broker);
       long begin = System.nanoTime();
       TOPICS.create(admin, 1, TOPICS.names().size());
       TOPICS.awaitEnds(admin, 0);
       results.put(CREATE, Figures.sinceMs(begin));
       CpuTime before = CpuTime.of(broker);
       results.put(FIRST_RATE, TOPICS.fill(broker.bootstrap()));
-      results.putAll(CpuTime.of(broker).minus(before).as(FIRST_CPU));
+      CpuTime after = CpuTime.of(broker);
+      results.putAll(after.minus(before).as(FIRST_CPU));
+      results.putAll(after.minus(beforeCreation).as(BOTH_CPU));
       TOPICS.awaitEnds(admin, 1);
     }
   }

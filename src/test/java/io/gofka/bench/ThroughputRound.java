@@ -96,8 +96,10 @@ record ThroughputRound(Batching batching, Mode mode) implements Round {
     clients.produce();
     var results = new LinkedHashMap<>(figures(THIRD, clients.produce()));
     if (mode.hasConsumer()) {
+      clients.load.warmUpFetches();
       PageCache.empty();
       clients.consume(); // For the page cache and the compilers.
+      Load.awaitExpiryOfVerifications();
       results.putAll(figures(READ, clients.consume()));
     }
     return results;

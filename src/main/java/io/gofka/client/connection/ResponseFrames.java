@@ -17,7 +17,7 @@ import java.util.Locale;
  * no memory outside of the heap.
  *
  * <p>The array grows with the bytes that arrive: a node can't take memory by announcing a large
- * response.
+ * response. Only after a large response does the next response get a large array at once.
  */
 final class ResponseFrames extends ChannelInboundHandlerAdapter {
   /** Responses up to this size get their whole array at once. */
@@ -39,6 +39,7 @@ final class ResponseFrames extends ChannelInboundHandlerAdapter {
   private int frameBytes;
   private byte[] frame;
   private int filled;
+  private int previousBytes;
 
   /**
    * @param maxBytes a larger response ends the connection
@@ -60,6 +61,7 @@ final class ResponseFrames extends ChannelInboundHandlerAdapter {
         if (frame != null && filled == frameBytes) {
           ByteBuf whole = Unpooled.wrappedBuffer(frame);
           frame = null;
+          previousBytes = frameBytes;
           context.fireChannelRead(whole);
         }
       }
@@ -79,7 +81,8 @@ final class ResponseFrames extends ChannelInboundHandlerAdapter {
     }
     sizeBytesRead = 0;
     filled = 0;
-    frame = new byte[Math.min(frameBytes, FIRST_CAPACITY_BYTES)];
+    long capacity = Math.max(FIRST_CAPACITY_BYTES, (long) previousBytes * GROWTH);
+    frame = new byte[(int) Math.min(frameBytes, capacity)];
   }
 
   /** The beginning of another protocol looks like a large number. */

@@ -46,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The {@link DoubtedPrograms} are upgraded from release 0.3.0 to the jar while they run. */
-@InLongRuns
 @Needs(Need.GIT)
 class DoubtsUpgradeIT {
   private static final int PARTITIONS = 3;
@@ -70,6 +69,7 @@ class DoubtsUpgradeIT {
   }
 
   @Test
+  @InLongRuns
   void readerOfWallClockTimersResultsClosesItsWindows() throws IOException {
     createTopics(REMINDER, 1);
     createTopics(SECONDS, 1);
@@ -147,6 +147,7 @@ class DoubtsUpgradeIT {
   }
 
   @Test
+  @InLongRuns
   void versionGoesOnBesideTheRecordsOfAWithdrawnVersion() throws IOException {
     createTopics(COPIER, PARTITIONS);
     InstanceProcess oldA = startReleased(COPIER);

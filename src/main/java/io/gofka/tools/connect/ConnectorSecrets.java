@@ -42,30 +42,33 @@ public final class ConnectorSecrets {
   private static final String QUOTED =
       "\"(?:[^\"\\\\\\n]|\\\\.|\"\")*+\"|\"(?:[^\"\\n]|\"\")*+\"|'(?:[^'\\n]|'')*+'|\\{(?:[^}\\n]|}})*+}";
 
-  /**
-   * The first group of each is a secret; the last finds a name with its value. The bounds keep a
-   * search linear.
-   */
+  /** The first group of each is a secret. The bounds keep a search linear. */
   private static final List<Pattern> PARTS =
       List.of(
           Pattern.compile("(?s)(-----BEGIN [A-Z ]{0,20}PRIVATE KEY.*?(?:END [A-Z ]{0,40}-----|$))"),
           Pattern.compile("://([^\\s/:]{0,200}+:\\S{0,500}|[^\\s/@]{1,500}+)@"),
           Pattern.compile("(?i)jdbc:oracle:\\w{1,9}:(\\S{1,500})@"),
-          Pattern.compile("(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{16,}+)"),
-          Pattern.compile(
-              "(?i)(?:(?:"
-                  + WORDS
-                  + "|(?<=[?&])(?:sig|signature|key))\\h{0,20}+=|(?:"
-                  + WORDS
-                  + ")\"\\h{0,20}+:|(?:api-?key|-token|authorization):)\\h{0,20}+("
-                  + QUOTED
-                  + "|(?:Bearer |Basic )?\\S{1,4000}+)"));
+          Pattern.compile("(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{16,}+)"));
+
+  /** The first group is the value if that has quotes, and otherwise its first word. */
+  private static final Pattern NAMED_VALUE =
+      Pattern.compile(
+          "(?i)(?:(?:"
+              + WORDS
+              + "|(?<=[?&])(?:sig|signature|key))\\h{0,20}+=|(?:"
+              + WORDS
+              + ")\"\\h{0,20}+:|(?:api-?key|-token|authorization):)\\h{0,20}+("
+              + QUOTED
+              + "|(?:Bearer |Basic )?\\S{1,4000}+)");
 
   /** Where the next pair may begin within a value that was hidden generously. */
   private static final Pattern NEXT_PAIR = Pattern.compile(";|\\s[\\w.-]+=");
 
   /** The worker replaces it by a value, which it never tells. */
   private static final Pattern REFERENCE = Pattern.compile("[\"']?\\$\\{[\\w.-]+:[^}]*}[\"']?");
+
+  private static final Pattern REFERENCE_BEFORE_SEPARATOR =
+      Pattern.compile(REFERENCE.pattern() + "(?![^\\s;&])");
 
   /**
    * A shorter secret is hidden only as a whole word, or else the gaps in other words would tell it.
@@ -75,6 +78,11 @@ public final class ConnectorSecrets {
   private static final int MAX_NAME_CHARS = 200;
 
   private static final int MAX_VALUE_CHARS = 4_000;
+
+  /**
+   * After so many, the rest of a text is hidden, because each value may take a search to the end.
+   */
+  private static final int MAX_NAMED_VALUES = 200;
 
   /** A part of a text that is secret. */
   private record Span(int start, int end) {}
@@ -198,43 +206,101 @@ public final class ConnectorSecrets {
   }
 
   private static List<Span> parts(String text) {
-    List<Span> spans = new ArrayList<>();
+    List<Span> spans = namedValues(text);
     for (Pattern part : PARTS) {
       Matcher found = part.matcher(text);
-      int from = 0;
-      while (found.find(from)) {
-        from = part.equals(PARTS.get(PARTS.size() - 1)) ? endOfValue(text, found) : found.end(1);
-        if (from > found.start(1) && !endsWithReference(text.substring(found.start(1), from))) {
-          spans.add(new Span(found.start(1), from));
+      for (int from = 0; found.find(from); from = found.end(1)) {
+        if (!endsWithReference(found.group(1))) {
+          spans.add(new Span(found.start(1), found.end(1)));
         }
       }
     }
     return spans;
   }
 
+  /** A value's end is a guess, so the search goes on within the value: spans may overlap. */
+  private static List<Span> namedValues(String text) {
+    List<Span> spans = new ArrayList<>();
+    Matcher found = NAMED_VALUE.matcher(text);
+    int from = 0;
+    while (found.find(from)) {
+      int start = found.start(1);
+      if (spans.size() >= MAX_NAMED_VALUES) {
+        spans.add(new Span(start, text.length()));
+        break;
+      }
+      int end = endOfValue(text, found);
+      if (end == start || endsWithReference(text.substring(start, end))) {
+        from = end;
+        continue;
+      }
+      spans.add(new Span(start, end));
+      int closed = endOfBrackets(text, start);
+      if (closed > end) {
+        spans.add(new Span(start, closed));
+      }
+      from = start;
+    }
+    return spans;
+  }
+
   /** A value without quotes may have spaces if a separator stands before its name, or follows. */
   private static int endOfValue(String text, Matcher found) {
-    String word = found.group(1);
-    if (word.matches("(?s)\".*\"|'.*'|\\{.*}")) {
+    int start = found.start(1);
+    if (found.group(1).matches("(?s)\".*\"|'.*'|\\{.*}")) {
       return found.end(1);
     }
-    if (charBeforeName(text, found.start(), "._- \t") == ';') {
-      return indexInLine(text, ';', found.start(1), text.length());
+    Matcher reference = REFERENCE_BEFORE_SEPARATOR.matcher(text).region(start, text.length());
+    if (reference.lookingAt()) {
+      return reference.end();
     }
-    char separator = "?&".indexOf(charBeforeName(text, found.start(), "._-")) < 0 ? ';' : '&';
-    int limit = Math.min(text.length(), found.start(1) + MAX_VALUE_CHARS);
-    int end = indexInLine(text, separator, found.start(1), limit);
-    if (end == limit || text.charAt(end) != separator || isReference(word)) {
+    // If spaces separate the pairs instead, a semicolon is part of the value.
+    int words = startOfName(text, found.start(), "._- \t");
+    if (charBefore(text, words) == ';') {
+      int end = indexInLine(text, ';', start, text.length());
+      boolean isOneWord = text.substring(words, found.start()).matches("\\h*+\\H*+");
+      return isOneWord ? end : Math.max(end, found.end(1));
+    }
+    char before = charBefore(text, startOfName(text, found.start(), "._-"));
+    char separator = "?&".indexOf(before) < 0 ? ';' : '&';
+    int limit = Math.min(text.length(), start + MAX_VALUE_CHARS);
+    int end = indexInLine(text, separator, start, limit);
+    if (end == limit || text.charAt(end) != separator) {
       return found.end(1);
     }
-    // Pairs may be separated by spaces instead, and then the semicolon is part of the value.
     return separator == ';' ? Math.max(end, found.end(1)) : end;
+  }
+
+  /**
+   * The end of a nested object or array, or of its line if it is never closed. For other values,
+   * their start.
+   */
+  private static int endOfBrackets(String text, int start) {
+    if ("{[".indexOf(text.charAt(start)) < 0) {
+      return start;
+    }
+    int depth = 0;
+    boolean isInString = false;
+    int index = start;
+    while (index < text.length()) {
+      char next = text.charAt(index++);
+      if (next == '"') {
+        isInString = !isInString;
+      } else if (isInString) {
+        index += next == '\\' ? 1 : 0;
+      } else if (next == '{' || next == '[') {
+        depth++;
+      } else if ((next == '}' || next == ']') && --depth == 0) {
+        return index;
+      }
+    }
+    return indexInLine(text, '\n', start, text.length());
   }
 
   /**
    * @param punctuation what the name may have besides letters and digits
    */
-  private static char charBeforeName(String text, int inName, String punctuation) {
+  private static int startOfName(String text, int inName, String punctuation) {
     int name = inName;
     int limit = Math.max(0, name - MAX_NAME_CHARS);
     while (name > limit
@@ -242,7 +308,11 @@ public final class ConnectorSecrets {
             || punctuation.indexOf(text.charAt(name - 1)) >= 0)) {
       name--;
     }
-    return name == 0 ? ' ' : text.charAt(name - 1);
+    return name;
+  }
+
+  private static char charBefore(String text, int index) {
+    return index == 0 ? ' ' : text.charAt(index - 1);
   }
 
   /** Without the separator, the end of the line or the limit. */
@@ -270,6 +340,6 @@ public final class ConnectorSecrets {
 
   /** The whole part, or the password of a URL's {@code user:password}. */
   private static boolean endsWithReference(String part) {
-    return isReference(part.strip()) || isReference(part.substring(part.indexOf(':') + 1));
+    return isReference(part.strip()) || isReference(part.replaceFirst("^[^\\s;&:]*+:", ""));
   }
 }

@@ -1,13 +1,21 @@
 package io.gofka.tools.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Seeds;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectorSecretsTest {
@@ -43,6 +51,14 @@ class ConnectorSecretsTest {
           body | {"secret": "a\\"b c", "a": 1} | {"secret": (hidden), "a": 1}
           options | password=a;b user=ann | password=(hidden) user=ann
           options | password=${env:P} user=ann; | password=${env:P} user=ann;
+          options | a=b; password=${env:P} user=ann | a=b; password=${env:P} user=ann
+          url | Password=${env:P};Server=x | Password=${env:P};Server=x
+          options | password=s3 url=a:${env:P}; | password=(hidden);
+          options | password=abc token="x;y" | password=(hidden)
+          options | password=abc sslpassword=x;y | password=(hidden)
+          body | {"credentials": {"user": "ann", "pass": "s3"}} | {"credentials": (hidden)}
+          body | {"credentials": {"a": {"b": 1}, "pass": "s3"}, "c": 2} | {"credentials": (hidden), "c": 2}
+          body | {"credentials": {"a": {"b": 1}, "pass": "s3 | {"credentials": (hidden)
           connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
           http.headers | Authorization: Bearer s3 | Authorization: (hidden)
           body | {"apiKey": "s 3"} | {"apiKey": (hidden)}
@@ -56,6 +72,61 @@ class ConnectorSecretsTest {
   void settingIsShownWithoutItsSecret(String name, String value, String shown) {
     assertEquals(
         Map.of(name, shown), new ConnectorSecrets(Map.of(name, value), Set.of("pin")).shown());
+  }
+
+  /** Each part of a secret is {@code s3}. */
+  private record Syntax(String start, String separator, String end, List<String> pairs) {}
+
+  private static List<Syntax> syntaxes() {
+    List<String> anywhere =
+        List.of(
+            "user=ann",
+            "password=s3",
+            "secret=${env:P}",
+            "token=\"s3;s3 s3&s3\"",
+            "token=\"s3\\\"",
+            "pwd='s3''s3; s3'",
+            "pwd={s3}};s3 s3}",
+            "credentials={a={b=s3}, c=s3}");
+    Function<String, List<String>> with =
+        pair -> Stream.concat(anywhere.stream(), Stream.of(pair)).toList();
+    return List.of(
+        new Syntax("", " ", "", with.apply("sslpassword=s3;s3")),
+        new Syntax("", ";", ";", with.apply("Database Password=s3 s3")),
+        new Syntax("db?", "&", "", with.apply("sig=s3;s3")),
+        new Syntax(
+            "{",
+            ",",
+            "}",
+            List.of(
+                "\"user\": \"ann\"",
+                "\"token\":s3",
+                "\"secret\": \"s3\\\"} s3\"",
+                "\"credentials\": [\"s3\", \"s3]\", \"s3\"]",
+                "\"credentials\": {\"a\": \"s3\\\"}\", \"b\": {\"c\": \"s3\"}}",
+                "\"credentials\": {\n  \"a\": {\"b\": \"s3\"},\n  \"c\": \"s3\"\n}")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("syntaxes")
+  void noSecretIsShownInAnyOrderOfPairs(Syntax syntax) {
+    var random = new Random(Seeds.single(1));
+    for (int i = 0; i < 500; i++) {
+      String text =
+          random
+              .ints(1 + random.nextInt(5), 0, syntax.pairs().size())
+              .mapToObj(syntax.pairs()::get)
+              .collect(Collectors.joining(syntax.separator(), syntax.start(), syntax.end()));
+      String shown = ConnectorSecrets.UNKNOWN.hideIn(text);
+      assertFalse(shown.contains("s3"), () -> text + " is shown as " + shown);
+    }
+  }
+
+  @Test
+  void textWithVeryManySecretsLosesItsRest() {
+    assertEquals(
+        "token=(hidden)\n".repeat(200) + "token=(hidden)",
+        ConnectorSecrets.UNKNOWN.hideIn("token=s3\n".repeat(1_000)));
   }
 
   @Test
@@ -75,7 +146,8 @@ class ConnectorSecretsTest {
       strings = {
         "jdbc:sqlserver://db;password=s3cret ;a=b",
         "Password=s3cret;Server=x",
-        "password=s3cret user=ann;"
+        "password=s3cret user=ann;",
+        "password=abc token=s3cret;"
       })
   void traceLosesAPasswordWithoutWhatFollowsItInTheSetting(String url) {
     var secrets = new ConnectorSecrets(Map.of("url", url), Set.of());

@@ -1,5 +1,7 @@
 package io.gofka.log.tier.restore;
 
+import static io.gofka.log.tier.restore.Replacements.reusesGeneration;
+
 import io.gofka.common.ApiException;
 import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.StoredPiece;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds what one partition has in the bucket. Used once; blocks, as {@link BucketSearch} does. */
 final class PartitionSearch {
@@ -50,27 +53,8 @@ final class PartitionSearch {
     }
   }
 
-  /** The offsets that a piece or a manifest has added to the partition. */
-  private record Upload(ObjectKey key, long round, long baseOffset, long endOffset) {
-    static Upload of(StoredPiece stored) {
-      Piece piece = stored.piece();
-      return new Upload(piece.key(), roundOf(stored.mark()), piece.baseOffset(), piece.endOffset());
-    }
-
-    /**
-     * A later leader uses the generation or the offsets of an upload again only if the upload was
-     * never committed, or is lost. After an unclean election, the two have different records.
-     */
-    boolean replaces(Upload earlier) {
-      boolean sharesOffsets = baseOffset < earlier.endOffset && earlier.baseOffset < endOffset;
-      return round >= earlier.round
-          && key.leaderEpoch() > earlier.key.leaderEpoch()
-          && (key.generation() == earlier.key.generation()
-              || (key.generation() > earlier.key.generation() && sharesOffsets));
-    }
-  }
-
   private final BucketSearch search;
+  private final String topicFolder;
   private final String folder;
   private final int index;
   private final NavigableMap<ObjectKey, Bucket.Entry> manifests = new TreeMap<>(HIGHEST_FIRST);
@@ -86,6 +70,7 @@ final class PartitionSearch {
 
   PartitionSearch(BucketSearch search, String topicFolder, int index) {
     this.search = search;
+    this.topicFolder = topicFolder;
     this.folder = ObjectKey.folderOf(topicFolder, index);
     this.index = index;
   }
@@ -143,9 +128,11 @@ final class PartitionSearch {
     FoundPartition found = listed;
     if (!uploads.isEmpty()
         && (uploads.firstKey().generation() > listed.pointer().generation()
-            || newest.filter(read -> reusesGeneration(uploads.firstKey(), read)).isPresent())) {
+            || newest
+                .filter(read -> reusesGeneration(uploads.firstKey(), read.key()))
+                .isPresent())) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
-      found = fromPieces(history, newest, listed).orElse(listed);
+      found = withLaterUploads(history, newest, listed);
     }
     if (!found.isManifestLost() && !problems.isEmpty()) {
       found = found.withProblem(problems.get(0));
@@ -296,41 +283,96 @@ final class PartitionSearch {
         .withTopic(Optional.of(manifest.topic()), read.writtenMs());
   }
 
-  /**
-   * Points to the lost manifest of the history's last piece, which the new leader makes again.
-   * Empty if there is no later piece, or if it can't be linked to the pieces of {@code listed} that
-   * it adjoins.
-   */
-  private Optional<FoundPartition> fromPieces(
+  /** Takes the history's last piece if possible, and names each upload that is in doubt. */
+  private FoundPartition withLaterUploads(
       History history, Optional<ReadManifest> newest, FoundPartition listed) {
     var chain = new PieceChain(search.bucket(), folder);
     List<StoredPiece> stored =
         chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+    Replacements replacements = replacements(stored, history);
+    List<StoredPiece> whole = stored.stream().filter(StoredPiece::isWhole).toList();
+    Optional<StoredPiece> last = lastPiece(whole, replacements, history, newest);
+    FoundPartition found =
+        last.flatMap(it -> fromPieces(chain, it, replacements, newest, listed)).orElse(listed);
+
+    long endOffset = found.pointer().endOffset();
+    long listedGeneration = listed.pointer().generation();
+    Optional<Upload> passedOver =
+        whole.stream()
+            .filter(it -> history.includes(it.mark()) && it.key().generation() >= listedGeneration)
+            .map(Upload::of)
+            .filter(it -> it.endOffset() > endOffset && replacements.isReplaced(it))
+            .max(Comparator.comparingLong(Upload::endOffset));
+    if (passedOver.isPresent()) {
+      found = found.withProblem(passedOverNote(passedOver.get()));
+    }
+    Optional<Upload> doubtful =
+        (found.isManifestLost() ? last.map(Upload::of) : newest.map(ReadManifest::upload))
+            .filter(it -> it.baseOffset() < endOffset && replacements.mayBeReplaced(it));
+    if (doubtful.isPresent()) {
+      found = found.withNote(doubtNote(doubtful.get()));
+    }
+    long generation = found.pointer().generation();
+    Optional<ObjectKey> unusable =
+        replacements.withoutMeta().stream().filter(it -> it.generation() > generation).findFirst();
+    return found.isManifestLost() && unusable.isPresent()
+        ? found.withProblem(
+            "The later upload " + unusable.get().as(Kind.LOG) + " has no meta that can be read.")
+        : found;
+  }
+
+  private Replacements replacements(List<StoredPiece> stored, History history) {
     List<Upload> own =
         stored.stream().filter(it -> history.includes(it.mark())).map(Upload::of).toList();
-    Optional<StoredPiece> last = lastPiece(stored, own, history, newest);
-    if (last.isEmpty()) {
-      return Optional.empty();
-    }
+    Set<ObjectKey> withMeta = stored.stream().map(StoredPiece::key).collect(Collectors.toSet());
+    return new Replacements(
+        own,
+        uploads.keySet().stream().filter(key -> !withMeta.contains(key.as(Kind.LOG))).toList(),
+        !hasOtherHistory
+            && own.size() == stored.size()
+            && search.histories(topicFolder).size() == 1);
+  }
+
+  private static String passedOverNote(Upload upload) {
+    return "The upload %s with offsets %s to %s is left out, because a later leader may have had other records there."
+        .formatted(upload.key(), upload.baseOffset(), upload.endOffset() - 1);
+  }
+
+  private String doubtNote(Upload upload) {
+    return "Partition %s ends with the upload %s, which may never have been committed. After an unclean election, a later leader had other records from offset %s on."
+        .formatted(index, upload.key(), upload.baseOffset());
+  }
+
+  /**
+   * Points to the lost manifest of the last piece, which the new leader makes again. Empty if the
+   * piece can't be linked to the pieces of {@code listed} that it adjoins.
+   */
+  private Optional<FoundPartition> fromPieces(
+      PieceChain chain,
+      StoredPiece last,
+      Replacements replacements,
+      Optional<ReadManifest> newest,
+      FoundPartition listed) {
     long logStart = newest.map(it -> it.manifest().startOffset()).orElse(0L);
     // The new leader knows no mark of the old cluster, and must find the same pieces.
     List<Piece> pieces =
-        chain.endingWith(last.get(), mark -> false).stream()
+        chain.endingWith(last, mark -> false).stream()
             .filter(piece -> piece.endOffset() > logStart)
             .toList();
     List<Piece> lost = search.lost(pieces);
     List<Piece> run = lastWithoutHole(pieces, lost);
-    if (run.isEmpty() || !last(run).key().equals(last.get().key())) {
+    if (run.isEmpty() || !last(run).key().equals(last.key())) {
       return Optional.empty();
     }
     long start = Math.max(logStart, run.get(0).baseOffset());
     long listedEnd =
-        Math.min(listed.pointer().endOffset(), newest.map(it -> keptEnd(it, own)).orElse(0L));
+        Math.min(
+            listed.pointer().endOffset(), newest.map(it -> keptEnd(it, replacements)).orElse(0L));
     if (start > listed.pointer().startOffset() && start <= listedEnd) {
       return Optional.empty();
     }
-    ObjectKey key = last.get().key().as(Kind.MANIFEST);
-    int lastEpoch = last.get().origin().map(PieceOrigin::lastEpoch).orElse(-1);
+    ObjectKey key = last.key().as(Kind.MANIFEST);
+    int lastEpoch = last.origin().map(PieceOrigin::lastEpoch).orElse(-1);
     var pointer =
         new TierPointer(key.generation(), key.toString(), start, last(run).endOffset(), lastEpoch);
     FoundPartition found =
@@ -344,13 +386,13 @@ final class PartitionSearch {
                 "The upload before them is missing." + leftOut(pieces, lost, run, logStart)));
   }
 
-  /**
-   * @param own the pieces of the history, also those whose batches are lost
-   */
   private Optional<StoredPiece> lastPiece(
-      List<StoredPiece> all, List<Upload> own, History history, Optional<ReadManifest> newest) {
-    List<StoredPiece> whole = all.stream().filter(StoredPiece::isWhole).toList();
-    List<StoredPiece> later = newest.map(read -> following(whole, read, own)).orElse(whole);
+      List<StoredPiece> whole,
+      Replacements replacements,
+      History history,
+      Optional<ReadManifest> newest) {
+    List<StoredPiece> later =
+        newest.map(read -> following(whole, read, replacements)).orElse(whole);
     hasOtherHistory |= later.stream().anyMatch(stored -> !history.includes(stored.mark()));
     Set<ObjectKey> overtaken = overtaken(later, history);
     return later.stream()
@@ -358,12 +400,8 @@ final class PartitionSearch {
         .sorted(
             Comparator.comparingLong((StoredPiece stored) -> -stored.piece().endOffset())
                 .thenComparing(StoredPiece::key, HIGHEST_FIRST))
-        .filter(stored -> !isReplaced(Upload.of(stored), own))
+        .filter(stored -> !replacements.isReplaced(Upload.of(stored)))
         .findFirst();
-  }
-
-  private static boolean isReplaced(Upload upload, List<Upload> own) {
-    return own.stream().anyMatch(other -> other.replaces(upload));
   }
 
   /** The pieces for which the history has a later round at the same or a lower generation. */
@@ -384,28 +422,23 @@ final class PartitionSearch {
   }
 
   private static List<StoredPiece> following(
-      List<StoredPiece> pieces, ReadManifest read, List<Upload> own) {
-    long keptEnd = keptEnd(read, own);
+      List<StoredPiece> pieces, ReadManifest read, Replacements replacements) {
+    long keptEnd = keptEnd(read, replacements);
     return pieces.stream().filter(stored -> follows(stored, read, keptEnd)).toList();
   }
 
   private static boolean follows(StoredPiece stored, ReadManifest read, long keptEnd) {
     ObjectKey key = stored.key();
     boolean isOfSuccessor = key.leaderEpoch() > read.key().leaderEpoch();
-    return (key.generation() > read.key().generation() || reusesGeneration(key, read))
+    return (key.generation() > read.key().generation() || reusesGeneration(key, read.key()))
         && stored.piece().endOffset() > (isOfSuccessor ? keptEnd : read.manifest().endOffset())
         && roundOf(stored.mark()) >= read.round();
   }
 
   /** Where a manifest ends, without the piece that it has added if a later leader replaced it. */
-  private static long keptEnd(ReadManifest read, List<Upload> own) {
+  private static long keptEnd(ReadManifest read, Replacements replacements) {
     Upload added = read.upload();
-    return isReplaced(added, own) ? added.baseOffset() : added.endOffset();
-  }
-
-  private static boolean reusesGeneration(ObjectKey upload, ReadManifest read) {
-    return upload.generation() == read.key().generation()
-        && upload.leaderEpoch() > read.key().leaderEpoch();
+    return replacements.isReplaced(added) ? added.baseOffset() : added.endOffset();
   }
 
   private static List<Piece> lastWithoutHole(List<Piece> pieces, List<Piece> lost) {

@@ -114,7 +114,7 @@ class RestoreSourcesTest {
     /** Adds a piece, or uploads it again. */
     void putPiece(int partition, int index) {
       List<Piece> pieces = partitions.get(partition);
-      long base = index * 10L;
+      long base = index == 0 ? 0 : pieces.get(index - 1).endOffset();
       ObjectKey key = key(partition, generations[partition] + 1, Kind.LOG);
       var meta =
           new PieceMeta(
@@ -414,6 +414,85 @@ class RestoreSourcesTest {
     original.lose(Kind.META, 2);
 
     assertEquals("20-30 of 1", taken(plan()));
+  }
+
+  /** The successor has uploaded 10 to 19 in the same generation. Only its batches remain. */
+  private void leaveOnlyBatchesOfTheSuccessor(boolean hasReplacedLeadersManifest) {
+    replaceLeader(hasReplacedLeadersManifest);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+    original.lose(Kind.META, 2);
+  }
+
+  @Test
+  void successorsBatchesAloneShowThatAnUploadWasNeverCommitted() {
+    leaveOnlyBatchesOfTheSuccessor(false);
+    assertEquals("0-10 of 1", taken(plan()));
+    assertHas("with offsets 10 to 39 is left out", plan().described().notes());
+
+    bucket.delete(original.partitions.get(0).get(0).key().as(Kind.MANIFEST).toString());
+    assertEquals("0-10 of 1", taken(plan()));
+    assertHas("with offsets 10 to 39 is left out", plan().described().notes());
+  }
+
+  @Test
+  void uploadIsTakenWithAWarningIfTheRivalBatchesMayBeOfACopy() {
+    leaveOnlyBatchesOfTheSuccessor(false);
+    original.copy();
+    original.round();
+
+    assertEquals("0-40 of 1", taken(plan(original.id())));
+    assertHas("may never have been committed", plan(original.id()).described().notes());
+  }
+
+  /** A copy that has lost a claim leaves the same objects beside a committed manifest. */
+  @Test
+  void manifestIsTakenWithAWarningIfItsRivalHasOnlyBatches() {
+    leaveOnlyBatchesOfTheSuccessor(true);
+
+    assertEquals("0-40 of 1", taken(plan()));
+    assertHas("other records from offset 10 on", plan().described().notes());
+  }
+
+  /**
+   * Offsets 0 to 9, 10 to 39 and 40 to 49 are committed, but only the batches remain of the third
+   * upload. The next leader's repair has come to offset 24.
+   *
+   * @return the batches of the third upload
+   */
+  private ObjectKey beginRepair(boolean hasEarlierManifests) {
+    original.round();
+    for (int records : new int[] {10, 30, 10}) {
+      original.pieceRecords = records;
+      original.upload(0, 1);
+    }
+    ObjectKey third = original.key(0, 3, Kind.LOG);
+    original.lose(Kind.META, 3);
+    original.lose(Kind.MANIFEST, hasEarlierManifests ? new int[] {3} : new int[] {1, 2, 3});
+    original.leaderEpoch++;
+    original.pieceRecords = 15;
+    original.partitions.get(0).remove(2);
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 4);
+    return third;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void unfinishedRepairDoesNotReplaceACommittedUpload(boolean hasEarlierManifests) {
+    beginRepair(hasEarlierManifests);
+
+    assertEquals("0-40 of 1", taken(plan()));
+    assertHas("has only offsets 0 to 39", plan().described().notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void uploadThatIsLeftOutIsNamedIfNoObjectProvesItsCommit(boolean hasEarlierManifests) {
+    bucket.delete(beginRepair(hasEarlierManifests).toString());
+
+    assertEquals("0-25 of 1", taken(plan()));
+    assertHas("with offsets 10 to 39 is left out", plan().described().notes());
   }
 
   @Test

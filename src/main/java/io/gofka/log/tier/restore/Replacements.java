@@ -1,0 +1,58 @@
+package io.gofka.log.tier.restore;
+
+import io.gofka.log.tier.format.ObjectKey;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells from a partition's objects whether a later leader has replaced an upload. A deposed
+ * leader's last upload may never have been committed. After an unclean election, the next leader
+ * has other records at its offsets.
+ *
+ * @param own the pieces of the history, also those whose batches are lost
+ * @param withoutMeta the uploads that have neither a meta nor a manifest to tell their history
+ * @param isOnlyHistory whether the bucket shows no copy of the cluster, whose generations and
+ *     leader epochs would prove nothing
+ */
+record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
+  /**
+   * A later leader uses a generation again only if it was never committed. The same offsets are
+   * weaker evidence, because a repair also uploads committed offsets again.
+   */
+  boolean isReplaced(Upload upload) {
+    List<Upload> later = own.stream().filter(it -> it.isOfLaterLeaderThan(upload)).toList();
+    if (later.stream().anyMatch(it -> reusesGeneration(it.key(), upload.key()))) {
+      return true;
+    }
+    long generation = upload.key().generation();
+    boolean sharesOffsets =
+        later.stream()
+            .anyMatch(it -> it.key().generation() > generation && it.sharesOffsetsWith(upload));
+    return (sharesOffsets || (isOnlyHistory && hasRivalWithoutMeta(upload)))
+        && !isCommitted(upload);
+  }
+
+  /** Also true if the later leader may be that of a copy. */
+  boolean mayBeReplaced(Upload upload) {
+    return isReplaced(upload) || (hasRivalWithoutMeta(upload) && !isCommitted(upload));
+  }
+
+  private boolean hasRivalWithoutMeta(Upload upload) {
+    return withoutMeta.stream().anyMatch(key -> reusesGeneration(key, upload.key()));
+  }
+
+  /** A leader begins the next generation only after its commit. */
+  private boolean isCommitted(Upload upload) {
+    return isOnlyHistory
+        && Stream.concat(own.stream().map(Upload::key), withoutMeta.stream())
+            .anyMatch(
+                key ->
+                    key.leaderEpoch() == upload.key().leaderEpoch()
+                        && key.generation() > upload.key().generation());
+  }
+
+  static boolean reusesGeneration(ObjectKey later, ObjectKey earlier) {
+    return later.generation() == earlier.generation()
+        && later.leaderEpoch() > earlier.leaderEpoch();
+  }
+}

@@ -118,6 +118,9 @@ final class TransactionsRound {
     for (int i = 0; i < records; i++) {
       producer.send(new ProducerRecord<>(topic, VALUE));
     }
+    // Kafka's sender looks for unsent batches before it looks for a commit. If that thread pauses
+    // in between, the commit overtakes the records, and each broker refuses it.
+    producer.flush();
     producer.commitTransaction();
   }
 

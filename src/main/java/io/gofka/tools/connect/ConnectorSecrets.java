@@ -42,6 +42,17 @@ public final class ConnectorSecrets {
   private static final String QUOTED =
       "\"(?:[^\"\\\\\\n]|\\\\.|\"\")*+\"|\"(?:[^\"\\n]|\"\")*+\"|'(?:[^'\\n]|'')*+'|\\{(?:[^}\\n]|}})*+}";
 
+  /** A string of JSON that is itself within a string of JSON. */
+  private static final String QUOTED_TWICE =
+      "\\\\\"(?:[^\"\\\\\\n]|\\\\{2}\\\\?.|\\\\[^\"\\n])*+\\\\\"";
+
+  /** Such as {@code Bearer}. In the header {@code Authorization}, any word may be the scheme. */
+  private static final String SCHEME =
+      "Bearer |Basic |(?<=authorization[\\h=:]{1,41})[\\w-]{1,40}+\\h{1,20}+";
+
+  /** Any other character after a closing quote shows that the quotes are a part of the value. */
+  private static final Pattern AFTER_QUOTES = Pattern.compile("[\\s;&,)}\\]]|\\z");
+
   /** The first group of each is a secret. The bounds keep a search linear. */
   private static final List<Pattern> PARTS =
       List.of(
@@ -50,16 +61,20 @@ public final class ConnectorSecrets {
           Pattern.compile("(?i)jdbc:oracle:\\w{1,9}:(\\S{1,500})@"),
           Pattern.compile("(?i)\\b(?:Bearer|Basic) ([\\w.~+/=-]{16,}+)"));
 
-  /** The first group is the value if that has quotes, and otherwise its first word. */
+  /** The first group is the value's first word, which may have spaces between quotes. */
   private static final Pattern NAMED_VALUE =
       Pattern.compile(
           "(?i)(?:(?:"
               + WORDS
               + "|(?<=[?&])(?:sig|signature|key))\\h{0,20}+=|(?:"
               + WORDS
-              + ")\"\\h{0,20}+:|(?:api-?key|-token|authorization):)\\h{0,20}+("
+              + ")\\\\{0,7}+[\"']\\h{0,20}+:|(?:api-?key|-token|authorization):)\\h{0,20}+((?<quoted>"
               + QUOTED
-              + "|(?:Bearer |Basic )?\\S{1,4000}+)");
+              + "|"
+              + QUOTED_TWICE
+              + ")\\S{0,4000}+|(?:"
+              + SCHEME
+              + ")?\\S{1,4000}+)");
 
   /** Where the next pair may begin within a value that was hidden generously. */
   private static final Pattern NEXT_PAIR = Pattern.compile(";|\\s[\\w.-]+=");
@@ -155,17 +170,7 @@ public final class ConnectorSecrets {
   /** A worker's message or trace without the secrets. */
   String hideIn(String text) {
     List<Span> spans = parts(text);
-    for (String secret : values()) {
-      String quoted = Pattern.quote(secret);
-      String search =
-          secret.length() >= DISTINCT_LENGTH
-              ? quoted
-              : "(?<!\\p{Alnum})" + quoted + "(?!\\p{Alnum})";
-      Pattern.compile(search)
-          .matcher(text)
-          .results()
-          .forEach(found -> spans.add(new Span(found.start(), found.end())));
-    }
+    values().forEach(secret -> spans.addAll(occurrences(secret, text)));
     for (String name : settings.keySet()) {
       if (hasReference(name)) {
         Pattern.compile("(?s)Invalid value (.{1,4000}?) for configuration " + Pattern.quote(name))
@@ -175,6 +180,23 @@ public final class ConnectorSecrets {
       }
     }
     return without(spans, text);
+  }
+
+  private static List<Span> occurrences(String secret, String text) {
+    if (secret.length() < DISTINCT_LENGTH) {
+      return Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})")
+          .matcher(text)
+          .results()
+          .map(found -> new Span(found.start(), found.end()))
+          .toList();
+    }
+    // Compiling a pattern takes quadratic time if the secret is periodic.
+    List<Span> spans = new ArrayList<>();
+    int length = secret.length();
+    for (int at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + length)) {
+      spans.add(new Span(at, at + length));
+    }
+    return spans;
   }
 
   /** In the forms in which a message may quote them. */
@@ -187,7 +209,9 @@ public final class ConnectorSecrets {
           }
           for (Span span : parts(value)) {
             String secret =
-                value.substring(span.start(), span.end()).replaceAll("^[\"'{]|[\"'}]$", "");
+                value
+                    .substring(span.start(), span.end())
+                    .replaceAll("^(?:\\\\?\"|['{])|(?:\\\\?\"|['}])$", "");
             String password = secret.substring(secret.indexOf(':') + 1);
             values.addAll(List.of(secret, password, decoded(password)));
             values.add(NEXT_PAIR.split(secret, 2)[0].strip());
@@ -247,8 +271,10 @@ public final class ConnectorSecrets {
   /** A value without quotes may have spaces if a separator stands before its name, or follows. */
   private static int endOfValue(String text, Matcher found) {
     int start = found.start(1);
-    if (found.group(1).matches("(?s)\".*\"|'.*'|\\{.*}")) {
-      return found.end(1);
+    int afterQuotes = Math.max(start, found.end("quoted"));
+    if (afterQuotes > start
+        && AFTER_QUOTES.matcher(text).region(afterQuotes, text.length()).lookingAt()) {
+      return afterQuotes;
     }
     Matcher reference = REFERENCE_BEFORE_SEPARATOR.matcher(text).region(start, text.length());
     if (reference.lookingAt()) {
@@ -257,14 +283,14 @@ public final class ConnectorSecrets {
     // If spaces separate the pairs instead, a semicolon is part of the value.
     int words = startOfName(text, found.start(), "._- \t");
     if (charBefore(text, words) == ';') {
-      int end = indexInLine(text, ';', start, text.length());
+      int end = indexInLine(text, ';', afterQuotes, text.length());
       boolean isOneWord = text.substring(words, found.start()).matches("\\h*+\\H*+");
       return isOneWord ? end : Math.max(end, found.end(1));
     }
     char before = charBefore(text, startOfName(text, found.start(), "._-"));
     char separator = "?&".indexOf(before) < 0 ? ';' : '&';
-    int limit = Math.min(text.length(), start + MAX_VALUE_CHARS);
-    int end = indexInLine(text, separator, start, limit);
+    int limit = Math.min(text.length(), afterQuotes + MAX_VALUE_CHARS);
+    int end = indexInLine(text, separator, afterQuotes, limit);
     if (end == limit || text.charAt(end) != separator) {
       return found.end(1);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Seeds;
+import io.gofka.support.ThreadWork;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -61,6 +62,16 @@ class ConnectorSecretsTest {
           body | {"credentials": {"a": {"b": 1}, "pass": "s3 | {"credentials": (hidden)
           connection.url | jdbc:oracle:thin:ann/s3@db:1 | jdbc:oracle:thin:(hidden)@db:1
           http.headers | Authorization: Bearer s3 | Authorization: (hidden)
+          http.headers | Authorization: Token s3 | Authorization: (hidden)
+          http.headers | Authorization:Splunk s3 Accept:a | Authorization:(hidden) Accept:a
+          http.headers | Authorization=ApiKey s3 | Authorization=(hidden)
+          url | db?password={ab}cd&u=1 | db?password=(hidden)&u=1
+          url | db;password={a;b}c d;u=1 | db;password=(hidden);u=1
+          options | password={noop}s3 user=ann | password=(hidden) user=ann
+          options | password="a b"c user=ann | password=(hidden) user=ann
+          body | {\\"password\\":\\"s3\\"} | {\\"password\\":(hidden)}
+          body | {\\"token\\":\\"a\\\\\\" b\\",\\"c\\":1} | {\\"token\\":(hidden),\\"c\\":1}
+          body | {'password': 's 3', 'a': 1} | {'password': (hidden), 'a': 1}
           body | {"apiKey": "s 3"} | {"apiKey": (hidden)}
           pem | a -----BEGIN PRIVATE KEY-----s3-----END PRIVATE KEY----- b | a (hidden) b
           database.password | ${file:/a:password} | ${file:/a:password}
@@ -87,6 +98,7 @@ class ConnectorSecretsTest {
             "token=\"s3\\\"",
             "pwd='s3''s3; s3'",
             "pwd={s3}};s3 s3}",
+            "pwd={s3; s3}s3",
             "credentials={a={b=s3}, c=s3}");
     Function<String, List<String>> with =
         pair -> Stream.concat(anywhere.stream(), Stream.of(pair)).toList();
@@ -127,6 +139,17 @@ class ConnectorSecretsTest {
     assertEquals(
         "token=(hidden)\n".repeat(200) + "token=(hidden)",
         ConnectorSecrets.UNKNOWN.hideIn("token=s3\n".repeat(1_000)));
+  }
+
+  @Test
+  void longPeriodicSecretTakesLinearTime() {
+    ThreadWork.assertGrowsLinearly(
+        100_000,
+        size -> {
+          String secret = "a".repeat(size);
+          var secrets = new ConnectorSecrets(Map.of("password", secret), Set.of());
+          return () -> assertEquals("Refused (hidden)", secrets.hideIn("Refused " + secret));
+        });
   }
 
   @Test

@@ -83,7 +83,7 @@ public final class PieceChain {
         partitionFolder,
         unread -> {
           NavigableMap<Long, List<StoredPiece>> pieces = new TreeMap<>();
-          for (StoredPiece stored : StoredPiece.readAll(bucket, unread)) {
+          for (StoredPiece stored : StoredPiece.readAll(bucket, unread, generation -> true)) {
             pieces
                 .computeIfAbsent(stored.piece().endOffset(), end -> new ArrayList<>())
                 .add(stored);

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * A piece as its own objects describe it, without a manifest.
@@ -46,8 +47,9 @@ public record StoredPiece(
   }
 
   /** Lists a partition's folder and gets each meta, on a worker. Leaves out damaged metas. */
-  static List<StoredPiece> readAll(Bucket bucket, String folder) {
-    Map<ObjectKey, Bucket.Entry> listed = list(bucket, folder);
+  public static List<StoredPiece> readAll(
+      Bucket bucket, String folder, LongPredicate isWantedGeneration) {
+    Map<ObjectKey, Bucket.Entry> listed = list(bucket, folder, isWantedGeneration);
     Map<Long, Integer> lastEpochs = new HashMap<>();
     listed
         .keySet()
@@ -67,14 +69,15 @@ public record StoredPiece(
     return pieces;
   }
 
-  private static Map<ObjectKey, Bucket.Entry> list(Bucket bucket, String folder) {
+  private static Map<ObjectKey, Bucket.Entry> list(
+      Bucket bucket, String folder, LongPredicate isWantedGeneration) {
     Map<ObjectKey, Bucket.Entry> listed = new LinkedHashMap<>();
     String token = Bucket.NO_TOKEN;
     do {
       Bucket.Page page = bucket.list(folder + "/", Bucket.Depth.ALL, token);
       for (Bucket.Entry object : page.objects()) {
         ObjectKey.parse(object.key())
-            .filter(key -> key.folder().equals(folder))
+            .filter(key -> key.folder().equals(folder) && isWantedGeneration.test(key.generation()))
             .ifPresent(key -> listed.put(key, object));
       }
       if (listed.size() > MAX_OBJECTS) {

@@ -107,7 +107,8 @@ public record Uploads(
 
   /**
    * @param notes sentences about what is missing or in doubt
-   * @param hasOtherUploads whether the folder has later uploads that the pointer leaves out
+   * @param hasOtherUploads whether the folder has uploads that the pointer leaves out, and that may
+   *     be needed
    */
   public record Partition(
       TierPointer pointer,

@@ -271,7 +271,7 @@ final class RecoveredHistory {
           latest.withStartAtLeast(committed.startOffset()),
           found.pieces().folders(),
           notes,
-          found.hasOtherHistory());
+          found.hasOtherUploads());
     }
     if (isLater) {
       notes.add("Later uploads that neither the logs nor the metadata confirm are left out.");
@@ -286,7 +286,7 @@ final class RecoveredHistory {
         committed,
         known.history(id.partition()).borrowedFolders(),
         notes,
-        isLater || found.hasOtherHistory());
+        isLater || found.hasOtherUploads());
   }
 
   /**

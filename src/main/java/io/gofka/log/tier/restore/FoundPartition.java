@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param notes sentences about what is missing or in doubt
  * @param isManifestLost whether the new leader has to make the pointer's manifest again
  * @param hasOtherHistory whether later uploads of a cluster with the same id are left out
+ * @param hasPassedOverUploads whether uploads are left out that may have the missing offsets
  */
 public record FoundPartition(
     int index,
@@ -26,7 +27,8 @@ public record FoundPartition(
     Pieces pieces,
     List<String> notes,
     boolean isManifestLost,
-    boolean hasOtherHistory) {
+    boolean hasOtherHistory,
+    boolean hasPassedOverUploads) {
   /**
    * @param firstMs from which the retention of a first piece counts; the earliest of all partitions
    * @param laterBytes after a first piece, which retention by size counts; the most of all
@@ -55,7 +57,15 @@ public record FoundPartition(
 
   public static FoundPartition none(int index) {
     return new FoundPartition(
-        index, Optional.empty(), 0, new RestoredPartition(), Pieces.NONE, List.of(), false, false);
+        index,
+        Optional.empty(),
+        0,
+        new RestoredPartition(),
+        Pieces.NONE,
+        List.of(),
+        false,
+        false,
+        false);
   }
 
   static FoundPartition of(int index, TierPointer it, List<Piece> kept) {
@@ -84,7 +94,8 @@ public record FoundPartition(
                   piece.uploadedMs(),
                   topic));
     }
-    return new FoundPartition(index, Optional.empty(), 0, pointer, sum, List.of(), false, false);
+    return new FoundPartition(
+        index, Optional.empty(), 0, pointer, sum, List.of(), false, false, false);
   }
 
   FoundPartition withProblem(String why) {
@@ -99,22 +110,64 @@ public record FoundPartition(
   FoundPartition withNote(String note) {
     List<String> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
     return new FoundPartition(
-        index, topic, writtenMs, pointer, pieces, all, isManifestLost, hasOtherHistory);
+        index,
+        topic,
+        writtenMs,
+        pointer,
+        pieces,
+        all,
+        isManifestLost,
+        hasOtherHistory,
+        hasPassedOverUploads);
   }
 
   FoundPartition withTopic(Optional<Manifest.Topic> stored, long storedMs) {
     return new FoundPartition(
-        index, stored, storedMs, pointer, pieces, notes, isManifestLost, hasOtherHistory);
+        index,
+        stored,
+        storedMs,
+        pointer,
+        pieces,
+        notes,
+        isManifestLost,
+        hasOtherHistory,
+        hasPassedOverUploads);
   }
 
   FoundPartition withLostManifest() {
     return new FoundPartition(
-        index, topic, writtenMs, pointer, pieces, notes, true, hasOtherHistory);
+        index,
+        topic,
+        writtenMs,
+        pointer,
+        pieces,
+        notes,
+        true,
+        hasOtherHistory,
+        hasPassedOverUploads);
   }
 
   FoundPartition withOtherHistory() {
     return new FoundPartition(
-        index, topic, writtenMs, pointer, pieces, notes, isManifestLost, true);
+        index,
+        topic,
+        writtenMs,
+        pointer,
+        pieces,
+        notes,
+        isManifestLost,
+        true,
+        hasPassedOverUploads);
+  }
+
+  FoundPartition withPassedOverUploads() {
+    return new FoundPartition(
+        index, topic, writtenMs, pointer, pieces, notes, isManifestLost, hasOtherHistory, true);
+  }
+
+  /** Whether the folder has uploads that the pointer leaves out, and that may be needed. */
+  public boolean hasOtherUploads() {
+    return hasOtherHistory || hasPassedOverUploads;
   }
 
   public boolean hasUploads() {

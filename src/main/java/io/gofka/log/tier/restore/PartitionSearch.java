@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds what one partition has in the bucket. Used once; blocks, as {@link BucketSearch} does. */
 final class PartitionSearch {
@@ -66,6 +67,7 @@ final class PartitionSearch {
   private final List<String> problems = new ArrayList<>();
   private long maxGeneration = Long.MAX_VALUE;
   private boolean hasOtherHistory;
+  private List<Piece> lostListedPieces = List.of();
   private Optional<Long> manifestStartOffset = Optional.empty();
 
   PartitionSearch(BucketSearch search, String topicFolder, int index) {
@@ -122,21 +124,36 @@ final class PartitionSearch {
 
   private FoundPartition find(History history, Function<ReadManifest, FoundPartition> choice) {
     list();
+    List<ObjectKey> allUploads = uploads.keySet().stream().map(key -> key.as(Kind.LOG)).toList();
     Optional<ReadManifest> newest = newestManifest(history);
-    FoundPartition listed = newest.map(choice).orElse(FoundPartition.none(index));
+    FoundPartition found = newest.map(choice).orElse(FoundPartition.none(index));
     manifestStartOffset = newest.map(it -> it.manifest().startOffset());
-    FoundPartition found = listed;
-    if (!uploads.isEmpty()
-        && (uploads.firstKey().generation() > listed.pointer().generation()
-            || newest
-                .filter(read -> reusesGeneration(uploads.firstKey(), read.key()))
-                .isPresent())) {
+    var passedOver =
+        new PassedOver(
+            allUploads, newest.map(ReadManifest::manifest), found.pointer().generation());
+    Predicate<ObjectKey> isRival =
+        key -> newest.filter(read -> reusesGeneration(key, read.key())).isPresent();
+    boolean hasLaterUpload =
+        !uploads.isEmpty()
+            && (uploads.firstKey().generation() > found.pointer().generation()
+                || isRival.test(uploads.firstKey()));
+    if (hasLaterUpload) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
-      found = withLaterUploads(history, newest, listed);
     }
-    if (!found.isManifestLost() && !problems.isEmpty()) {
-      found = found.withProblem(problems.get(0));
+    List<StoredPiece> stored;
+    if (hasLaterUpload || unreadable.keySet().stream().anyMatch(isRival)) {
+      var chain = new PieceChain(search.bucket(), folder);
+      stored =
+          chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+      found = withLaterUploads(chain, stored, history, newest, found);
+    } else {
+      Set<Long> generations = passedOver.unlistedGenerations();
+      stored =
+          generations.isEmpty()
+              ? List.of()
+              : StoredPiece.readAll(search.bucket(), folder, generations::contains);
     }
+    found = withProblems(found, passedOver.sentences(found, lostListedPieces, stored, history));
     if (hasOtherHistory) {
       found = found.withOtherHistory();
     }
@@ -152,6 +169,16 @@ final class PartitionSearch {
                   + " had two writers: a replaced leader, or a copy of the cluster. No marks tell them apart, so the highest upload is taken.");
     }
     return found;
+  }
+
+  private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {
+    List<String> sentences = new ArrayList<>(passedOver);
+    if (!found.isManifestLost() && !problems.isEmpty()) {
+      sentences.add(0, problems.get(0));
+    }
+    FoundPartition noted =
+        sentences.isEmpty() ? found : found.withProblem(String.join(" ", sentences));
+    return passedOver.isEmpty() ? noted : noted.withPassedOverUploads();
   }
 
   /** All that the controllers' pointer names: leaving out records would delete them. */
@@ -246,7 +273,8 @@ final class PartitionSearch {
     FoundPartition found =
         FoundPartition.of(index, pointer, pieces)
             .withTopic(Optional.of(manifest.topic()), read.writtenMs());
-    long lostOffsets = offsets(search.lost(pieces), manifest.startOffset());
+    lostListedPieces = search.lost(pieces);
+    long lostOffsets = offsets(lostListedPieces, manifest.startOffset());
     return lostOffsets == 0
         ? found
         : found.withNote(
@@ -283,12 +311,13 @@ final class PartitionSearch {
         .withTopic(Optional.of(manifest.topic()), read.writtenMs());
   }
 
-  /** Takes the history's last piece if possible, and names each upload that is in doubt. */
+  /** Takes the history's last piece if possible, and names a last upload that is in doubt. */
   private FoundPartition withLaterUploads(
-      History history, Optional<ReadManifest> newest, FoundPartition listed) {
-    var chain = new PieceChain(search.bucket(), folder);
-    List<StoredPiece> stored =
-        chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+      PieceChain chain,
+      List<StoredPiece> stored,
+      History history,
+      Optional<ReadManifest> newest,
+      FoundPartition listed) {
     Replacements replacements = replacements(stored, history);
     List<StoredPiece> whole = stored.stream().filter(StoredPiece::isWhole).toList();
     Optional<StoredPiece> last = lastPiece(whole, replacements, history, newest);
@@ -296,29 +325,10 @@ final class PartitionSearch {
         last.flatMap(it -> fromPieces(chain, it, replacements, newest, listed)).orElse(listed);
 
     long endOffset = found.pointer().endOffset();
-    long listedGeneration = listed.pointer().generation();
-    Optional<Upload> passedOver =
-        whole.stream()
-            .filter(it -> history.includes(it.mark()) && it.key().generation() >= listedGeneration)
-            .map(Upload::of)
-            .filter(it -> it.endOffset() > endOffset && replacements.isReplaced(it))
-            .max(Comparator.comparingLong(Upload::endOffset));
-    if (passedOver.isPresent()) {
-      found = found.withProblem(passedOverNote(passedOver.get()));
-    }
     Optional<Upload> doubtful =
         (found.isManifestLost() ? last.map(Upload::of) : newest.map(ReadManifest::upload))
             .filter(it -> it.baseOffset() < endOffset && replacements.mayBeReplaced(it));
-    if (doubtful.isPresent()) {
-      found = found.withNote(doubtNote(doubtful.get()));
-    }
-    long generation = found.pointer().generation();
-    Optional<ObjectKey> unusable =
-        replacements.withoutMeta().stream().filter(it -> it.generation() > generation).findFirst();
-    return found.isManifestLost() && unusable.isPresent()
-        ? found.withProblem(
-            "The later upload " + unusable.get().as(Kind.LOG) + " has no meta that can be read.")
-        : found;
+    return doubtful.map(it -> found.withNote(doubtNote(it))).orElse(found);
   }
 
   private Replacements replacements(List<StoredPiece> stored, History history) {
@@ -327,19 +337,16 @@ final class PartitionSearch {
     Set<ObjectKey> withMeta = stored.stream().map(StoredPiece::key).collect(Collectors.toSet());
     return new Replacements(
         own,
-        uploads.keySet().stream().filter(key -> !withMeta.contains(key.as(Kind.LOG))).toList(),
+        Stream.concat(uploads.keySet().stream(), unreadable.keySet().stream())
+            .filter(key -> !withMeta.contains(key.as(Kind.LOG)))
+            .toList(),
         !hasOtherHistory
             && own.size() == stored.size()
             && search.histories(topicFolder).size() == 1);
   }
 
-  private static String passedOverNote(Upload upload) {
-    return "The upload %s with offsets %s to %s is left out, because a later leader may have had other records there."
-        .formatted(upload.key(), upload.baseOffset(), upload.endOffset() - 1);
-  }
-
   private String doubtNote(Upload upload) {
-    return "Partition %s ends with the upload %s, which may never have been committed. After an unclean election, a later leader had other records from offset %s on."
+    return "Partition %s ends with the upload %s, which may never have been committed. If the election was unclean, a later leader had other records from offset %s on."
         .formatted(index, upload.key(), upload.baseOffset());
   }
 

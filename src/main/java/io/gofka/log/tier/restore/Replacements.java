@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * has other records at its offsets.
  *
  * @param own the pieces of the history, also those whose batches are lost
- * @param withoutMeta the uploads that have neither a meta nor a manifest to tell their history
+ * @param withoutMeta the uploads and damaged manifests whose history no readable object tells
  * @param isOnlyHistory whether the bucket shows no copy of the cluster, whose generations and
  *     leader epochs would prove nothing
  */

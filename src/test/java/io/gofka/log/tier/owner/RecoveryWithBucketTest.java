@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.ProducerIds;
+import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
@@ -645,6 +646,37 @@ class RecoveryWithBucketTest {
             .plan();
 
     assertAClaimSparesTheOtherBranch(plan, staging);
+  }
+
+  /** After a clean election, the replaced leader's upload has acknowledged records. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void claimSparesAnUploadThatIsPassedOverIfAllLogsAreLost(boolean isExportCurrent) {
+    upload(original, "t", isExportCurrent ? 0 : 1);
+    String folder = original.folder("t");
+    BucketCluster.Content committed = original.content(folder);
+    upload(original, "t", 1);
+    original.abandon();
+    ObjectKey replaced = original.content(folder).manifest();
+    bucket.delete(replaced.toString());
+    var successors =
+        new ObjectKey(
+            replaced.folder(),
+            replaced.generation(),
+            replaced.leaderEpoch() + 1,
+            0,
+            ObjectKey.Kind.LOG);
+    bucket.put(successors.toString(), new byte[1]);
+
+    RecoveryPlan plan = new ModelRecovery(original, export, false).plan();
+
+    var tiered = plan.image().tiers().topic(export.topic("t").orElseThrow().id()).orElseThrow();
+    assertEquals(committed.manifest().toString(), tiered.pointer(0).manifest());
+    original.continueFrom(plan.image(), Map.of(tiered.folder(), committed));
+    passSeconds(10);
+    upload(original, "t", 2);
+    assertAClaimDeletesNoRecord();
+    assertEquals(List.of(folder), findings(plan, Finding.BORROWED_FOLDERS));
   }
 
   /** The node that wasn't restored has its earlier records only in the bucket. */

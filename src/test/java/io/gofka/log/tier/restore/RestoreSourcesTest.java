@@ -29,12 +29,14 @@ import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
+import io.gofka.support.Seeds;
 import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +68,7 @@ class RestoreSourcesTest {
   private final class Uploader {
     private final int run;
     private final List<List<Piece>> partitions = List.of(new ArrayList<>(), new ArrayList<>());
+    private final List<Piece> allPieces = new ArrayList<>();
     private int[] generations = new int[2];
     private int leaderEpoch;
     private int pieceRecords = 10;
@@ -127,6 +130,7 @@ class RestoreSourcesTest {
       }
       pieces.removeIf(piece -> piece.baseOffset() == base);
       pieces.add(index, meta.piece(key, base, 0));
+      allPieces.add(pieces.get(index));
       bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(base).array());
       bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
       putManifest(partition);
@@ -137,6 +141,12 @@ class RestoreSourcesTest {
       ObjectKey key = key(partition, ++generations[partition], Kind.MANIFEST);
       long endOffset = pieces.stream().mapToLong(Piece::endOffset).max().orElse(0);
       bucket.put(key.toString(), new Manifest(CLICKS, 0, endOffset, 0, pieces, mark).encode(key));
+    }
+
+    /** Partition 0, as a recovery finds it. */
+    FoundPartition whole() {
+      var search = new BucketSearch(bucket);
+      return search.wholePartition(FOLDER, 0, search.histories(FOLDER).get(0));
     }
 
     /** In partition 0. */
@@ -451,7 +461,102 @@ class RestoreSourcesTest {
     leaveOnlyBatchesOfTheSuccessor(true);
 
     assertEquals("0-40 of 1", taken(plan()));
-    assertHas("other records from offset 10 on", plan().described().notes());
+    assertHas(
+        "If the election was unclean, a later leader had other records from offset 10 on",
+        plan().described().notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void successorsDamagedManifestIsARival(boolean hasReplacedLeadersManifest) {
+    replaceLeader(hasReplacedLeadersManifest);
+    bucket.put(original.key(0, 2, Kind.MANIFEST).toString(), new byte[50]);
+
+    assertEquals(hasReplacedLeadersManifest ? "0-40 of 1" : "0-10 of 1", taken(plan()));
+    assertHas(
+        hasReplacedLeadersManifest ? "may never have been committed" : "10 to 39 is left out",
+        plan().described().notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LOG", "META"})
+  void endOfAManifestIsNamedIfAnUnfinishedRepairIsTaken(Kind lost) {
+    original.round();
+    original.upload(0, 3);
+    original.lose(lost, 3);
+    original.leaderEpoch++;
+    original.pieceRecords = 5;
+    original.putPiece(0, 2);
+    original.lose(Kind.MANIFEST, 4);
+
+    assertEquals("0-25 of 1", taken(plan()));
+    assertHas("with offsets 20 to 29 is left out", plan().described().notes());
+  }
+
+  @Test
+  void replacedUploadIsNamedUntilTheSuccessorHasUploadedItsOffsets() {
+    replaceLeader(false);
+    original.upload(0, 2);
+    assertHas("with offsets 10 to 39 is left out", plan().described().notes());
+
+    original.upload(0, 1);
+    assertEquals(List.of(), original.whole().notes());
+
+    original.lose(Kind.LOG, 3);
+    assertHas("with offsets 10 to 39 is left out", original.whole().notes());
+  }
+
+  /** Two leaders upload and repair, and then any objects are lost. */
+  @Test
+  void batchesBeyondTheEndOfAPartitionAreAlwaysNamed() {
+    var random = new Random(Seeds.single(1));
+    for (int i = 0; i < 500; i++) {
+      bucket.keys().forEach(bucket::delete);
+      var cluster = new Uploader(1);
+      uploadWithAnElection(cluster, random);
+      bucket.keys().stream()
+          .filter(key -> key.startsWith(FOLDER) && random.nextInt(3) == 0)
+          .toList()
+          .forEach(bucket::delete);
+
+      FoundPartition found = cluster.whole();
+
+      for (Piece piece : cluster.allPieces) {
+        if (piece.endOffset() > found.pointer().endOffset()
+            && bucket.keys().contains(piece.key().toString())
+            && !isInterruptedAndSuperseded(piece)) {
+          String state = piece + " of " + bucket.keys() + " gives " + found;
+          assertTrue(found.notes().toString().contains(piece.key().toString()), state);
+          assertTrue(found.hasOtherUploads(), state);
+        }
+      }
+    }
+  }
+
+  private static void uploadWithAnElection(Uploader cluster, Random random) {
+    cluster.round();
+    cluster.upload(0, 1 + random.nextInt(2));
+    cluster.pieceRecords = 30;
+    cluster.upload(0, 1);
+    cluster.leaderEpoch++;
+    cluster.pieceRecords = 12;
+    List<Piece> pieces = cluster.partitions.get(0);
+    if (random.nextBoolean()) {
+      pieces.remove(pieces.size() - 1);
+      cluster.generations[0]--;
+      cluster.upload(0, random.nextInt(4));
+    } else {
+      cluster.putPiece(0, pieces.size() - 1);
+      cluster.lose(Kind.MANIFEST, cluster.generations[0]);
+    }
+  }
+
+  private boolean isInterruptedAndSuperseded(Piece piece) {
+    return !bucket.keys().contains(piece.metaKey().toString())
+        && bucket.keys().stream()
+            .flatMap(key -> ObjectKey.parse(key).stream())
+            .anyMatch(
+                key -> key.kind() == Kind.MANIFEST && key.generation() > piece.key().generation());
   }
 
   /**

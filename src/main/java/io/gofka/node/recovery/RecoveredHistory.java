@@ -273,9 +273,12 @@ final class RecoveredHistory {
           notes,
           found.hasOtherUploads());
     }
-    if (isLater) {
+    // A replaced leader's upload can have the generation of a committed manifest.
+    boolean isLeftOut = isLater || latest.endOffset() > committed.endOffset();
+    if (isLeftOut) {
       notes.add("Later uploads that neither the logs nor the metadata confirm are left out.");
-    } else if (latest.generation() < committed.generation()
+    }
+    if (latest.generation() < committed.generation()
         && ObjectKey.parse(committed.manifest()).flatMap(search::entry).isEmpty()) {
       notes.add(
           "The object "
@@ -286,7 +289,7 @@ final class RecoveredHistory {
         committed,
         known.history(id.partition()).borrowedFolders(),
         notes,
-        isLater || found.hasOtherUploads());
+        isLeftOut || found.hasOtherUploads());
   }
 
   /**

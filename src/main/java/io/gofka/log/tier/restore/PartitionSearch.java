@@ -125,26 +125,27 @@ final class PartitionSearch {
   private FoundPartition find(History history, Function<ReadManifest, FoundPartition> choice) {
     list();
     List<ObjectKey> allUploads = uploads.keySet().stream().map(key -> key.as(Kind.LOG)).toList();
-    Optional<ReadManifest> newest = newestManifest(history);
-    FoundPartition found = newest.map(choice).orElse(FoundPartition.none(index));
-    manifestStartOffset = newest.map(it -> it.manifest().startOffset());
-    var passedOver =
-        new PassedOver(
-            allUploads, newest.map(ReadManifest::manifest), found.pointer().generation());
+    Optional<ReadManifest> read = newestManifest(history);
+    long generation = read.map(it -> it.key().generation()).orElse(0L);
     Predicate<ObjectKey> isRival =
-        key -> newest.filter(read -> reusesGeneration(key, read.key())).isPresent();
+        key -> read.filter(it -> reusesGeneration(key, it.key())).isPresent();
     boolean hasLaterUpload =
         !uploads.isEmpty()
-            && (uploads.firstKey().generation() > found.pointer().generation()
-                || isRival.test(uploads.firstKey()));
+            && (uploads.firstKey().generation() > generation || isRival.test(uploads.firstKey()));
+    boolean needsAllMetas = hasLaterUpload || unreadable.keySet().stream().anyMatch(isRival);
+    var chain = new PieceChain(search.bucket(), folder);
+    Optional<ReadManifest> newest =
+        needsAllMetas ? read.map(it -> withoutReplacedPiece(it, chain, history)) : read;
+
+    FoundPartition found = newest.map(choice).orElse(FoundPartition.none(index));
+    manifestStartOffset = newest.map(it -> it.manifest().startOffset());
+    var passedOver = new PassedOver(allUploads, newest.map(ReadManifest::manifest), generation);
     if (hasLaterUpload) {
       problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
     }
     List<StoredPiece> stored;
-    if (hasLaterUpload || unreadable.keySet().stream().anyMatch(isRival)) {
-      var chain = new PieceChain(search.bucket(), folder);
-      stored =
-          chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+    if (needsAllMetas) {
+      stored = stored(chain);
       found = withLaterUploads(chain, stored, history, newest, found);
     } else {
       Set<Long> generations = passedOver.unlistedGenerations();
@@ -169,6 +170,17 @@ final class PartitionSearch {
                   + " had two writers: a replaced leader, or a copy of the cluster. No marks tell them apart, so the highest upload is taken.");
     }
     return found;
+  }
+
+  private List<StoredPiece> stored(PieceChain chain) {
+    return chain.stored().stream().filter(it -> it.key().generation() <= maxGeneration).toList();
+  }
+
+  private ReadManifest withoutReplacedPiece(ReadManifest read, PieceChain chain, History history) {
+    Upload added = read.upload();
+    return replacements(stored(chain), history).wasNeverCommitted(added)
+        ? new ReadManifest(read.key(), read.manifest().until(added.baseOffset()), read.writtenMs())
+        : read;
   }
 
   private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {
@@ -328,7 +340,7 @@ final class PartitionSearch {
     Optional<Upload> doubtful =
         (found.isManifestLost() ? last.map(Upload::of) : newest.map(ReadManifest::upload))
             .filter(it -> it.baseOffset() < endOffset && replacements.mayBeReplaced(it));
-    return doubtful.map(it -> found.withNote(doubtNote(it))).orElse(found);
+    return doubtful.map(it -> found.withNote(doubtNote(it)).withPassedOverUploads()).orElse(found);
   }
 
   private Replacements replacements(List<StoredPiece> stored, History history) {

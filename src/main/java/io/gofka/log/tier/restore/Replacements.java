@@ -15,21 +15,28 @@ import java.util.stream.Stream;
  *     leader epochs would prove nothing
  */
 record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
+  /** A later leader uses a generation again only if it was never committed. */
+  boolean wasNeverCommitted(Upload upload) {
+    return ofLaterLeaders(upload).anyMatch(it -> reusesGeneration(it.key(), upload.key()));
+  }
+
   /**
-   * A later leader uses a generation again only if it was never committed. The same offsets are
-   * weaker evidence, because a repair also uploads committed offsets again.
+   * The same offsets are weaker evidence, because a repair also uploads committed offsets again.
    */
   boolean isReplaced(Upload upload) {
-    List<Upload> later = own.stream().filter(it -> it.isOfLaterLeaderThan(upload)).toList();
-    if (later.stream().anyMatch(it -> reusesGeneration(it.key(), upload.key()))) {
+    if (wasNeverCommitted(upload)) {
       return true;
     }
     long generation = upload.key().generation();
     boolean sharesOffsets =
-        later.stream()
+        ofLaterLeaders(upload)
             .anyMatch(it -> it.key().generation() > generation && it.sharesOffsetsWith(upload));
     return (sharesOffsets || (isOnlyHistory && hasRivalWithoutMeta(upload)))
         && !isCommitted(upload);
+  }
+
+  private Stream<Upload> ofLaterLeaders(Upload upload) {
+    return own.stream().filter(it -> it.isOfLaterLeaderThan(upload));
   }
 
   /** Also true if the later leader may be that of a copy. */

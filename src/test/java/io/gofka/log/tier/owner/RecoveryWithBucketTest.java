@@ -679,6 +679,26 @@ class RecoveryWithBucketTest {
     assertEquals(List.of(folder), findings(plan, Finding.BORROWED_FOLDERS));
   }
 
+  /** The generation was used again for a manifest without an upload, and that manifest is lost. */
+  @Test
+  void claimSparesAnUploadThatEndsBehindTheCommittedManifestOfItsGeneration() {
+    String folder = original.folder("t");
+    BucketCluster.Content before = original.content(folder);
+    upload(original, "t", 1);
+    original.continueFrom(export, Map.of(folder, before));
+    original.writeManifestAgain("t");
+    export = original.image;
+    original.abandon();
+    BucketCluster.Content committed = original.content(folder);
+    bucket.delete(committed.manifest().toString());
+
+    RecoveryPlan plan = new ModelRecovery(original, export, false).plan();
+
+    var tiered = plan.image().tiers().topic(export.topic("t").orElseThrow().id()).orElseThrow();
+    assertEquals(committed.manifest().toString(), tiered.pointer(0).manifest());
+    assertEquals(List.of(folder), findings(plan, Finding.BORROWED_FOLDERS));
+  }
+
   /** The node that wasn't restored has its earlier records only in the bucket. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

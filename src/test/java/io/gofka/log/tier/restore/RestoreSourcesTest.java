@@ -426,6 +426,48 @@ class RestoreSourcesTest {
     assertEquals("20-30 of 1", taken(plan()));
   }
 
+  /** Without the first upload, the successor's upload can't stand in for its lost manifest. */
+  @Test
+  void replacedLeadersUploadIsLeftOutAlthoughOnlyItsManifestCanBeUsed() {
+    replaceLeader(true);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+    bucket.delete(original.partitions.get(0).get(0).key().toString());
+
+    FoundPartition found = original.whole();
+
+    assertEquals(10, found.pointer().endOffset());
+    assertHas("with offsets 10 to 39 is left out", found.notes());
+    assertHas("with offsets 10 to 19 is left out", found.notes());
+    assertTrue(found.hasOtherUploads());
+  }
+
+  @Test
+  void replacedLeadersUploadIsLeftOutIfOnlyTheMetaOfItsSuccessorsUploadRemains() {
+    replaceLeader(true);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+    original.lose(Kind.LOG, 2);
+
+    assertEquals("0-10 of 1", taken(plan()));
+    assertHas("with offsets 10 to 39 is left out", plan().described().notes());
+  }
+
+  /** The successor's upload may also be a repair, so it proves nothing. */
+  @Test
+  void successorsUploadIsSparedIfAnUploadInDoubtIsTakenForItsOffsets() {
+    replaceLeader(true);
+    original.putManifest(0);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2, 3);
+    bucket.delete(original.partitions.get(0).get(0).key().toString());
+
+    FoundPartition found = original.whole();
+
+    assertHas("may never have been committed", found.notes());
+    assertTrue(found.hasOtherUploads());
+  }
+
   /** The successor has uploaded 10 to 19 in the same generation. Only its batches remain. */
   private void leaveOnlyBatchesOfTheSuccessor(boolean hasReplacedLeadersManifest) {
     replaceLeader(hasReplacedLeadersManifest);

@@ -22,7 +22,7 @@ goto found
 
 :java
 set "_java="
-set "_problem=There is no Java on the PATH. Install Java 17 or later, or set JAVA_HOME."
+set "_problem=There is no Java on the PATH. Install Java 25 or later, or set JAVA_HOME."
 for %%f in (java.exe) do set "_java=%%~$PATH:f"
 if not defined JAVA_HOME goto found
 set "_home=%JAVA_HOME:"=%"
@@ -42,20 +42,25 @@ set "_read=%_release%"
 if not exist "%_read%" set "_read=%_kept%"
 if exist "%_read%" for /f "usebackq tokens=1,2 delims==" %%a in ("%_read%") do if "%%a"=="JAVA_VERSION" set _version=%%b
 if defined _version goto check
+:ask
+set "_version="
+set "_read="
 for /f "tokens=2,3" %%a in ('call "%_java%" -version 2^>^&1') do if "%%a"=="version" set "_version=%%~b"
 set "_problem=%_java% doesn't run."
 if not defined _version goto fail
 :check
 set "_version=%_version:"=%"
 for /f "delims=.-+" %%a in ("%_version%") do set "_major=%%a"
-set "_problem=Gofka needs Java 17 or later, but %_java% is %_version%. Set JAVA_HOME to a newer one."
-if %_major% LSS 17 goto fail
+rem A kept answer may be too old for this release, and the user may have chosen a newer Java since.
+if %_major% LSS 25 if "%_read%"=="%_kept%" goto ask
+set "_problem=Gofka needs Java 25 or later, but %_java% is %_version%. Set JAVA_HOME to a newer one."
+if %_major% LSS 25 goto fail
 if exist "%_release%" goto build
 rem That program may choose another Java at any call.
-set "_major=17"
+set "_major=unknown"
 if not defined LOCALAPPDATA goto build
 if not exist "%_folder%" mkdir "%_folder%" 2>nul
-if not exist "%_kept%" (>"%_kept%" echo JAVA_VERSION="%_version%") 2>nul
+if not defined _read (>"%_kept%" echo JAVA_VERSION="%_version%") 2>nul
 
 rem The input and the standard output belong to the command.
 :build
@@ -98,12 +103,11 @@ if not "%_chosen:UseParallelGC=%"=="%_chosen%" set "_pause="
 if not "%_chosen:GCPause=%"=="%_chosen%" set "_pause="
 if not "%_chosen:@=%"=="%_chosen%" set "_pause="
 rem The JVM warns on the standard output, also about a class-data archive that is out of date.
-set "_quiet=cds*=off"
-if %_major% GEQ 25 set "_quiet=cds*=off,aot*=off"
+set "_quiet=cds*=off,aot*=off"
 set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:stderr"
 if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
 rem A later Java may drop this value, and would then refuse to start.
-if %_major% GEQ 24 if %_major% LEQ 25 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
+if "%_major%"=="25" set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
 
 rem After a command or a start, Gofka makes the archives in the background if one is missing, out of date or damaged.
 rem The JVM crashes on a damaged archive unless it verifies the checksums.
@@ -117,7 +121,7 @@ set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
 if "%_word%"=="server" set "_archive=%_archive%.node"
 if "%_word%"=="dev" set "_archive=%_archive%.dev"
-rem Java 17 crashes on an archive that is cut short, even while it verifies the checksums.
+rem The JVM can crash on an archive that is cut short, even while it verifies the checksums.
 if not exist "%_archive%" goto run
 if not exist "%_archive%.crc" goto run
 set "_whole="

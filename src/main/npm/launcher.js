@@ -17,7 +17,7 @@ function findScripts() {
   if (lacksGlibc || !(name in require('./package.json').optionalDependencies)) {
     throw new Error(
       `This package has no Java for ${platform}${lacksGlibc ? ' without glibc' : ''}, ` +
-        "so install Java 17 or later and run 'java -jar gofka.jar' with the jar of a release.",
+        "so install Java 25 or later and run 'java -jar gofka.jar' with the jar of a release.",
     );
   }
   try {

@@ -24,7 +24,7 @@ def call(arguments: Sequence[str]) -> Call:
         lacks = " without glibc" if sys.platform == "linux" and platform.libc_ver()[0] != "glibc" else ""
         raise GofkaError(
             f"This wheel has no Java for {platform.system()} on {platform.machine()}{lacks}, "
-            "so install Java 17 or later and run 'java -jar gofka.jar' with the jar of a release."
+            "so install Java 25 or later and run 'java -jar gofka.jar' with the jar of a release."
         )
     if sys.platform == "win32":
         return _through_cmd([str(scripts / "gofka.cmd"), *arguments])

@@ -14,7 +14,7 @@ if ! (unset -f gofka; unalias gofka; command -v gofka) >/dev/null 2>&1; then
       '' | server | perf) ;;
       *)
         options+=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable "-Dgofka.class.archive=$classes")
-        # Java 17 crashes on an archive that is cut short.
+        # The JVM can crash on an archive that is cut short.
         [[ -r $classes && -r $classes.crc && $(<"$classes.crc") == "$(($(wc -c <"$classes"))) "* ]] &&
           options+=(-XX:+VerifySharedSpaces "-XX:SharedArchiveFile=$classes")
         ;;

@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code gofka}, with a Java that prints its arguments, one in each line. */
 @Needs(Need.UNIX)
@@ -27,14 +29,8 @@ class ScriptTest {
   void install() throws IOException {
     write("my gofka/bin/gofka", Files.readString(Path.of("gofka")));
     write("my gofka/gofka.jar", "");
-    write("my jdk/release", "JAVA_VERSION_DATE=\"1\"\nJAVA_VERSION=\"21.0.1\"\n");
-    write(
-        "my jdk/bin/java",
-        """
-        #!/bin/sh
-        [ "$1" = -version ] && echo asked >> asked && echo 'openjdk version "21" 2023' >&2 && exit
-        printf '%s\\n' "$@"; cat; exit 7
-        """);
+    write("my jdk/release", "JAVA_VERSION_DATE=\"1\"\nJAVA_VERSION=\"25.0.1\"\n");
+    writeJava("25");
     Files.createSymbolicLink(folder.resolve("gofka"), Path.of("my gofka/bin/gofka"));
   }
 
@@ -75,8 +71,8 @@ class ScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"21, false", "25, true", "26, false"})
-  void optionForUnsafeGoesOnlyToAJavaThatIsKnownToTakeIt(int version, boolean hasOption)
+  @CsvSource({"25, true", "25.0.3, true", "26, false"})
+  void optionForUnsafeGoesOnlyToAJavaThatIsKnownToTakeIt(String version, boolean hasOption)
       throws IOException {
     write("my jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
     assertEquals(hasOption, run("./gofka").out().contains("--sun-misc-unsafe-memory-access"));
@@ -108,12 +104,47 @@ class ScriptTest {
   }
 
   @Test
+  void javaOfAVersionManagerGetsNoOptionForUnsafe() throws IOException {
+    useVersionManager("25");
+    var result = run("./gofka; ./gofka");
+    assertEquals(7, result.exitCode());
+    assertFalse(result.out().contains("--sun-misc-unsafe-memory-access"), result.all());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"17", "17.0.15", "21", "24.0.2"})
+  void javaBefore25IsRefused(String version) throws IOException {
+    String message =
+        "Gofka needs Java 25 or later, but %s is %s. Set JAVA_HOME to a newer one."
+            .formatted(folder.resolve("my jdk/bin/java"), version);
+    write("my jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
+    assertFails("./gofka", message);
+
+    useVersionManager(version);
+    assertFails("./gofka", message);
+  }
+
+  @Test
+  void keptVersionThatIsTooOldIsAskedForAgainAndReplaced() throws IOException {
+    useVersionManager("25");
+    run("./gofka topics");
+    try (Stream<Path> kept = Files.list(folder.resolve(".cache/gofka"))) {
+      Files.writeString(kept.findAny().orElseThrow(), "JAVA_VERSION=\"17\"\n");
+    }
+    Files.delete(folder.resolve("asked"));
+
+    assertEquals(7, run("./gofka topics").exitCode());
+    assertEquals(7, run("./gofka topics").exitCode());
+    assertEquals("asked\n", Files.readString(folder.resolve("asked")));
+  }
+
+  @Test
   void whatIsMissingIsNamedWithItsRemedy() throws IOException {
     assertFails("JAVA_HOME=none ./gofka", "JAVA_HOME is none, which has no bin/java");
     write("my jdk/release", "JAVA_VERSION=\"1.8.0_402\"\n");
     assertFails("./gofka", "is 1.8.0_402. Set JAVA_HOME to a newer one.");
     write("my gofka/bin/pom.xml", "");
-    write("my jdk/release", "JAVA_VERSION=\"21\"\n");
+    write("my jdk/release", "JAVA_VERSION=\"25\"\n");
     assertFails("./gofka", "has no javac. Set JAVA_HOME to a JDK.");
   }
 
@@ -126,6 +157,23 @@ class ScriptTest {
     write("my gofka/runtime/bin/java", "#!/bin/sh\nexit 8\n");
     assertEquals(8, run("./gofka topics").exitCode());
     assertEquals(8, run("JAVA_HOME=none ./gofka topics").exitCode());
+  }
+
+  /** A version manager's script has no file that names its version. */
+  private void useVersionManager(String version) throws IOException {
+    Files.delete(folder.resolve("my jdk/release"));
+    writeJava(version);
+  }
+
+  private void writeJava(String version) throws IOException {
+    write(
+        "my jdk/bin/java",
+        """
+        #!/bin/sh
+        [ "$1" = -version ] && echo asked >> asked && echo 'openjdk version "%s" 2025' >&2 && exit
+        printf '%%s\\n' "$@"; cat; exit 7
+        """
+            .formatted(version));
   }
 
   private String makeArchives() throws IOException {

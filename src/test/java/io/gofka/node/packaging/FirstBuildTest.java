@@ -52,7 +52,7 @@ class FirstBuildTest {
         echo end >> builds
         [ "$(cat outcome)" = 0 ] && echo whole > target/gofka.jar
         """);
-    write("jdk/release", "JAVA_VERSION=\"17\"\n");
+    write("jdk/release", "JAVA_VERSION=\"25\"\n");
     write("jdk/bin/javac", "");
     write(
         "jdk/bin/java",

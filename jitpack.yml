@@ -1,4 +1,4 @@
 jdk:
-  - openjdk17
+  - openjdk25
 install:
   - ./mvnw -B -Dmaven.test.skip install

@@ -5,7 +5,7 @@
 #
 # With --build-context jar=FOLDER, the image gets the gofka.jar of that folder, and nothing is compiled.
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 mvn -B -Dmaven.test.skip package
@@ -13,7 +13,7 @@ RUN --mount=type=cache,target=/root/.m2 mvn -B -Dmaven.test.skip package
 FROM scratch AS jar
 COPY --from=build /src/target/gofka.jar /gofka.jar
 
-FROM maven:3.9-eclipse-temurin-25 AS runtime
+FROM maven:3.10-eclipse-temurin-25 AS runtime
 COPY docker/java-modules /java-modules
 RUN jlink --add-modules "$(sed 's/#.*//' /java-modules | xargs | tr ' ' ,)" \
     --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-1 --output /opt/gofka/java

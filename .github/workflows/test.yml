@@ -45,7 +45,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # PowerShell takes mvnw.cmd for this name.
       - run: ./mvnw -B -Pportable verify

@@ -32,7 +32,7 @@ jobs:
           echo "version=$version" >> "$GITHUB_OUTPUT"
       - uses: ./.github/actions/prepare-linux
         with:
-          java-version: ${{ steps.jdk.outputs.version || '17' }}
+          java-version: ${{ steps.jdk.outputs.version || '25' }}
       # The dashboard's code names the versions of its two scripts.
       - name: Take the newest patches
         if: matrix.upgrade == 'libraries'

@@ -4,7 +4,7 @@ description: Gives a runner what .ci/run expects of its machine.
 inputs:
   java-version:
     description: The version of the JDK.
-    default: '17'
+    default: '25'
 
 runs:
   using: composite
@@ -14,6 +14,10 @@ runs:
         distribution: temurin
         java-version: ${{ inputs.java-version }}
         cache: maven
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 26
+        package-manager-cache: false
     - name: Install micromamba
       shell: bash
       run: |

@@ -31,7 +31,7 @@ final class PodmanImages {
 
   private static final Duration KEPT = Duration.ofHours(12);
   private static final String DEBIAN = "debian:trixie-slim";
-  private static final String MAVEN = "maven:3.9-eclipse-temurin-25";
+  private static final String MAVEN = "maven:3.10-eclipse-temurin-25";
   private static final String STAND_IN = PodmanHost.SCRIPTS + "/stand-in.sh";
 
   private interface Work {

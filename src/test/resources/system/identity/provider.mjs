@@ -74,6 +74,8 @@ const provider = new Provider(issuer, {
       ['DeviceCode', 'Grant', 'IdToken', 'Interaction', 'RefreshToken', 'Session'].map((kind) => [kind, HOUR]),
     ),
   },
+  // By default, only public clients must use PKCE.
+  pkce: { required: () => true },
   clientBasedCORS: () => false,
   renderError: (ctx, error) => show(ctx, 'Error', `<p>${error.error}: ${error.error_description}</p>`),
   features: {

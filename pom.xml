@@ -57,53 +57,54 @@
     <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,MAVEN_OPTS</surefire.excludedEnvironmentVariables>
     <failsafe.excludedEnvironmentVariables>${surefire.excludedEnvironmentVariables}</failsafe.excludedEnvironmentVariables>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries. The weekly workflow tries their newest patches. -->
     <vertx.version>5.2.3</vertx.version>
     <guava.version>33.8.0-jre</guava.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <protobuf.version>4.32.1</protobuf.version>
-    <jackson.version>2.22.4</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <jackson.version>2.23.1</jackson.version>
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <mutiny.version>3.3.2</mutiny.version>
-    <slf4j.version>2.0.19</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.61.10</aws.version>
     <msk-iam.version>2.4.0</msk-iam.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <httpcore.version>5.4.4</httpcore.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
     <pcollections.version>5.0.0</pcollections.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <re2j.version>1.8</re2j.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <re2j.version>1.9</re2j.version>
     <avro.version>1.12.2</avro.version>
     <wire.version>7.2.2</wire.version>
+    <!-- Version 3 needs Jackson 3, and programs with a JsonSchemaCodec bring version 2. -->
     <json-schema.version>2.0.8</json-schema.version>
-    <jackson3.version>3.1.8</jackson3.version>
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <zstd.version>1.6.0-2</zstd.version>
-    <rocksdb.version>10.1.3</rocksdb.version>
-    <micrometer.version>1.16.0</micrometer.version>
-    <opentelemetry.version>1.55.0</opentelemetry.version>
-    <asm.version>9.9.1</asm.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <jackson3.version>3.3.1</jackson3.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <asm.version>9.11.1</asm.version>
+    <errorprone.version>2.54.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
     <kafka.version>4.4.0</kafka.version>
-    <junit.version>5.14.1</junit.version>
-    <selenium.version>4.38.0</selenium.version>
-    <axe.version>4.10.1</axe.version>
-    <archunit.version>1.4.1</archunit.version>
-    <japicmp.version>0.26.5</japicmp.version>
-    <kubernetes-model.version>7.4.0</kubernetes-model.version>
-    <surefire.plugin.version>3.5.4</surefire.plugin.version>
+    <junit.version>6.1.3</junit.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.14.1</axe.version>
+    <archunit.version>1.5.1</archunit.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <kubernetes-model.version>8.0.0</kubernetes-model.version>
+    <surefire.plugin.version>3.7.0</surefire.plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -120,6 +121,13 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson3.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -175,6 +183,13 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
+      <exclusions>
+        <!-- Vert.x works with either Jackson, and Gofka uses Jackson 2. -->
+        <exclusion>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.smallrye.reactive</groupId>
@@ -435,7 +450,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>${jackson3.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -525,12 +539,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8</version>
-                  <message>Gofka needs Maven 3.8 or later, and this is ${maven.version}. Run ./mvnw instead of mvn (Windows: .\mvnw.cmd); it downloads a Maven that fits.</message>
+                  <version>3.10</version>
+                  <message>Gofka needs Maven 3.10 or later, and this is ${maven.version}. Run ./mvnw instead of mvn (Windows: .\mvnw.cmd); it downloads a Maven that fits.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>17</version>
-                  <message>Gofka needs JDK 17 or later, and Maven runs on ${java.version} in ${java.home}. Set JAVA_HOME to a later JDK, and run ./mvnw again.</message>
+                  <version>25</version>
+                  <message>Gofka needs JDK 25 or later, and Maven runs on ${java.version} in ${java.home}. Set JAVA_HOME to a later JDK, and run ./mvnw again.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -567,7 +581,7 @@
       -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <?m2e ignore?>
@@ -608,7 +622,7 @@
 
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- The plugin's own detection misses changes that an earlier build has compiled without the tests. -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
@@ -642,9 +656,9 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.2</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <sourceDirectories>
             <sourceDirectory>${project.basedir}/src/main/resources/proto</sourceDirectory>
           </sourceDirectories>
@@ -663,7 +677,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <?m2e ignore?>
@@ -727,7 +741,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>add-generated-sources</id>
@@ -838,7 +852,7 @@
       <!-- PACKAGE: target/gofka.jar, which is all that a node needs. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <classesDirectory>${project.build.directory}/jar-classes</classesDirectory>
           <excludes>
@@ -857,7 +871,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <!-- For all jars. Filters leave out whole artifacts, packages of Gofka, and resources, but no single classes. -->
         <configuration>
           <createDependencyReducedPom>false</createDependencyReducedPom>
@@ -1011,7 +1025,7 @@
                   <exclude>org.reactivestreams:*</exclude>
                   <exclude>org.webjars.npm:*</exclude>
                   <exclude>io.netty:netty-transport-native-epoll</exclude>
-                  <!-- With these classes, Vert.x tries to load native code, and JDK 24 and later print a warning. Test: JarsIT. -->
+                  <!-- With these classes, Vert.x tries to load native code, and Java prints a warning. Test: JarsIT. -->
                   <exclude>io.netty:netty-transport-classes-epoll</exclude>
                   <exclude>io.netty:netty-tcnative-*</exclude>
                   <!-- For gRPC in JSON, which no node speaks. -->
@@ -1187,7 +1201,7 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
-                    <!-- Vert.x runs its code for Java 17 on every JDK, and so never takes the project's Jackson 3. -->
+                    <!-- Without its classes for Java 21 and later, Vert.x never takes the project's Jackson 3. -->
                     <exclude>META-INF/versions/21/**</exclude>
                     <exclude>net/jpountz/util/*/*/liblz4-java.*</exclude>
                   </excludes>
@@ -1292,7 +1306,7 @@
       <!-- A jar with a classifier would share this POM, and bring Vert.x and Netty into the projects that use it. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>poms</id>
@@ -1319,7 +1333,7 @@
       <!-- THE ARCHIVES: gofka.jar with scripts, settings and docs. Test: ArchiveIT. -->
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>archive</id>
@@ -1342,7 +1356,7 @@
       <!-- INSTALL adds the sources, and DEPLOY the Javadoc. Test: DeployIT. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -1437,7 +1451,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <!-- Maven runs its own executions first in a phase, and the others in the order that they have here. -->
           <execution>
@@ -1480,7 +1494,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>published-pom</id>
@@ -1506,7 +1520,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <configuration>
           <repositoryId>${deploy.id}</repositoryId>
           <url>${deploy.url}</url>
@@ -1749,7 +1763,7 @@
         </dependency>
         <dependency>
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit-junit6</artifactId>
           <version>${archunit.version}</version>
           <scope>test</scope>
         </dependency>
@@ -1859,14 +1873,14 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <includes>
                   <include>src/*/java/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
-                  <version>1.28.0</version>
+                  <version>2.0.0</version>
                 </googleJavaFormat>
               </java>
             </configuration>

@@ -11,7 +11,6 @@ import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.cli.launch.NewerSources;
 import io.gofka.common.HeapShare;
 import io.gofka.common.HostNames;
-import io.gofka.common.OperatingSystem;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.node.EarlyStart;
@@ -21,7 +20,6 @@ import io.gofka.node.NodeStarter;
 import java.io.File;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -122,16 +120,10 @@ public final class Main {
   }
 
   /** JSON is UTF-8. People read in the charset of their terminal, which the stream knows. */
-  @SuppressWarnings("DefaultCharset")
   private static PrintWriter writer(PrintStream stream, String... args) {
     if (List.of(args).contains(CommandError.JSON_OPTION)) {
       return new PrintWriter(stream, true, StandardCharsets.UTF_8);
     }
-    // A writer of Java 17 doesn't ask it, and a Windows console has another charset than files.
-    String console =
-        System.getProperty(stream == System.err ? "sun.stderr.encoding" : "sun.stdout.encoding");
-    return OperatingSystem.isWindows() && console != null && Charset.isSupported(console)
-        ? new PrintWriter(stream, true, Charset.forName(console))
-        : new PrintWriter(stream, true);
+    return new PrintWriter(stream, true, stream.charset());
   }
 }

@@ -10,7 +10,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,17 +37,9 @@ public final class StandardStreams {
     return OperatingSystem.isWindows() ? terminal().map(Console::charset) : Optional.empty();
   }
 
-  /** From Java 22 on, there can be a console without a terminal. */
+  /** There can be a console without a terminal. */
   private static Optional<Console> terminal() {
-    Optional<Console> console = Optional.ofNullable(System.console());
-    try {
-      Method isTerminal = Console.class.getMethod("isTerminal");
-      return console.isPresent() && (Boolean) isTerminal.invoke(console.get())
-          ? console
-          : Optional.empty();
-    } catch (ReflectiveOperationException before22) {
-      return console;
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 
   /** Whether somebody types the input. */

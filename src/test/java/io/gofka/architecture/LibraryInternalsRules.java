@@ -53,12 +53,12 @@ final class LibraryInternalsRules {
           .should()
           .accessTargetWhere(accessTo(".*ChannelPipeline\\.addAfter\\(.*"));
 
-  /** FileMappings opens a class of the JDK, and PlainValues opens the user's records. */
+  /** PlainValues opens the user's records. */
   @ArchTest
   static final ArchRule REFLECTION_OPENS_NO_LIBRARY =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(FileMappings|PlainValues)(\\$.*)?")
+          .haveNameNotMatching(".*\\.PlainValues(\\$.*)?")
           .should()
           .accessTargetWhere(
               accessTo("java\\.lang\\..*\\.((set|trySet)Accessible|privateLookupIn)\\(.*"));

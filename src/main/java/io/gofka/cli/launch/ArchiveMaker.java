@@ -31,7 +31,7 @@ public final class ArchiveMaker {
 
   private static final String SERIAL = "-XX:+UseSerialGC";
 
-  /** Only with G1 does Java 17 also archive objects, such as the graph of its modules. */
+  /** With G1, Java also archives objects, such as the graph of its modules. */
   private static final String G1 = "-XX:+UseG1GC";
 
   /** Each Java and each installation has its own set, of some 185 MB. */

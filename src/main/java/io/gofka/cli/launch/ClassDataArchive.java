@@ -31,7 +31,7 @@ import java.util.zip.CheckedInputStream;
  *
  * <p>A file says for which versions of Java and jar the last attempt to make the archives began,
  * and its date says when. Each archive has a file with its length and checksum. The scripts compare
- * the length, because Java 17 crashes on an archive that is cut short. The JVM finds other damage
+ * the length, because a JVM can crash on an archive that is cut short. The JVM finds other damage
  * itself.
  */
 public final class ClassDataArchive {

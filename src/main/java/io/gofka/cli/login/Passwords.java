@@ -20,7 +20,7 @@ public final class Passwords {
   }
 
   /** Empty when there is no terminal. */
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal.
+  @SuppressWarnings("SystemConsoleNull") // StandardStreams knows whether there is a terminal.
   static Optional<String> typed(String question) {
     Console console = System.console();
     if (console == null || !StandardStreams.isTyped()) {

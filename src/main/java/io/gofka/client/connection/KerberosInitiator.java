@@ -9,9 +9,9 @@ import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -155,13 +155,13 @@ final class KerberosInitiator {
       return client;
     }
 
-    private <T> Future<T> call(ExecutorService threads, PrivilegedExceptionAction<T> work) {
+    private <T> Future<T> call(ExecutorService threads, Callable<T> work) {
       try {
         return Future.fromCompletionStage(
             ClientThreads.callWithin(
                 threads,
                 KerberosTickets.TIMEOUT_MS,
-                () -> Subject.doAs(credentials.subject(), work)),
+                () -> Subject.callAs(credentials.subject(), work)),
             loop.context());
       } catch (RejectedExecutionException full) {
         return Future.failedFuture(full);
@@ -181,7 +181,7 @@ final class KerberosInitiator {
       }
       ClientException failure =
           KerberosCredentials.explained(
-              cause instanceof PrivilegedActionException ? cause.getCause() : cause, wanted);
+              cause instanceof CompletionException ? cause.getCause() : cause, wanted);
       if (failure.kind().isDenied() && KerberosError.of(cause) != KerberosError.UNKNOWN_SERVICE) {
         tickets.discard(credentials);
       }

@@ -14,10 +14,9 @@ import io.gofka.platform.security.sasl.LoginResult.Challenge;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
 import java.io.File;
 import java.nio.file.Files;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.kerberos.KerberosPrincipal;
@@ -121,11 +120,10 @@ final class KerberosAcceptor {
     public LoginResult evaluate(String message) {
       byte[] answer;
       try {
-        PrivilegedExceptionAction<byte[]> step =
-            () -> server().evaluateResponse(message.getBytes(ISO_8859_1));
-        answer = Subject.doAs(subject, step);
-      } catch (PrivilegedActionException | RuntimeException failure) {
-        return refusal(failure); // The JDK's parsers throw unchecked exceptions, too.
+        answer =
+            Subject.callAs(subject, () -> server().evaluateResponse(message.getBytes(ISO_8859_1)));
+      } catch (CompletionException failure) {
+        return refusal(failure); // Also wraps the unchecked exceptions of the JDK's parsers.
       }
       String text = answer == null ? "" : new String(answer, ISO_8859_1);
       return server.isComplete() ? user() : new Challenge("", text, Optional.of(this));

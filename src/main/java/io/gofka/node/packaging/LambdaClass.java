@@ -12,7 +12,7 @@ import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.V17;
+import static org.objectweb.asm.Opcodes.V25;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ final class LambdaClass {
   byte[] toBytes(String nestHost) {
     String[] implemented = {factory.getReturnType().getInternalName()};
     int access = ACC_FINAL | ACC_SUPER | ACC_SYNTHETIC;
-    writer.visit(V17, access, self.getInternalName(), null, OBJECT.getInternalName(), implemented);
+    writer.visit(V25, access, self.getInternalName(), null, OBJECT.getInternalName(), implemented);
     writer.visitNestHost(nestHost);
     writeConstructor();
     writeFactory();

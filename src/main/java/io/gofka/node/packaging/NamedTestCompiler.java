@@ -35,7 +35,7 @@ public final class NamedTestCompiler {
 
   /** As in the POM. With this policy, a source with an error leaves no class without its needs. */
   private static final String OPTIONS =
-      "--release 17 -g -nowarn -proc:none -XDstringConcat=inline -Xpkginfo:always"
+      "--release 25 -g -nowarn -proc:none -XDstringConcat=inline -Xpkginfo:always"
           + " -XDcompilePolicy=simple";
 
   private final Path tests;

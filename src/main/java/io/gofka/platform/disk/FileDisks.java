@@ -82,10 +82,7 @@ public final class FileDisks implements Disks {
   @Override
   public Closeable lock(String directory) throws IOException {
     Path path = Path.of(directory);
-    // On Java 17, createDirectories fails for a link to a directory.
-    if (!Files.isDirectory(path)) {
-      Files.createDirectories(path);
-    }
+    Files.createDirectories(path);
     FileChannel file =
         FileChannel.open(
             path.resolve(LOCK_FILE),

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.AbstractReferenceCounted;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -21,7 +22,6 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
    */
   static final int HEAP_SLICE_BYTES = 128 * 1024;
 
-  private static final FileMappings MAPPINGS = FileMappings.find();
   private static final long UNKNOWN = -1;
 
   private final FileDisk disk;
@@ -231,8 +231,9 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     if (length == 0) {
       return true;
     }
-    try {
-      return MAPPINGS.isResident(channel, position, length);
+    // A mapping that is left to the garbage collector would keep deleted segments on disk.
+    try (Arena mapping = Arena.ofConfined()) {
+      return channel.map(FileChannel.MapMode.READ_ONLY, position, length, mapping).isLoaded();
     } catch (IOException failure) {
       return false; // The read itself will then report the failure.
     }

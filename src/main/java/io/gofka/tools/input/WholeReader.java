@@ -1,6 +1,5 @@
 package io.gofka.tools.input;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -11,8 +10,7 @@ public final class WholeReader implements InputReader {
   private boolean done;
 
   public WholeReader(InputStream in) {
-    this.in =
-        new BufferedInputStream(in); // In Java 17, FileInputStream.readNBytes fails on a pipe.
+    this.in = in;
   }
 
   @Override

@@ -219,7 +219,7 @@ class GenerateProtocolTest {
     try (StandardJavaFileManager manager = javac.getStandardFileManager(null, null, null)) {
       List<String> options =
           List.of(
-              ("-Xlint:all,-processing,-classfile,-serial,-path -Werror -proc:none --release 17 -d "
+              ("-Xlint:all,-processing,-classfile,-serial,-path -Werror -proc:none --release 25 -d "
                       + classes)
                   .split(" "));
       boolean compiled =

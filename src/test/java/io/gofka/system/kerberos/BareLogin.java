@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.PrivilegedExceptionAction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +48,7 @@ final class BareLogin implements AutoCloseable {
     module.initialize(subject, null, new HashMap<>(), options);
     module.login();
     module.commit();
-    PrivilegedExceptionAction<byte[]> exchange = () -> exchange(actingAs);
-    return Subject.doAs(subject, exchange);
+    return Subject.callAs(subject, () -> exchange(actingAs));
   }
 
   private byte[] exchange(String actingAs) throws IOException {

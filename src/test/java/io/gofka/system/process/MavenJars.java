@@ -88,7 +88,7 @@ public final class MavenJars {
     if (!repository.isEmpty()) {
       maven.add("-Dmaven.repo.local=" + repository);
     }
-    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:" + goal);
+    maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.11.0:" + goal);
     maven.addAll(List.of(options));
     EarlierRelease.run(maven, Hang.LONG_LIMIT);
   }

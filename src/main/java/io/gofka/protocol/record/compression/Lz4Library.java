@@ -8,8 +8,8 @@ import net.jpountz.xxhash.XXHashFactory;
 /**
  * Chooses among the implementations of lz4-java. The jars for clients and for tests have that
  * library under another package name, where its native code can't work. They take {@link
- * ProjectLz4} if there is one, and otherwise the plain Java code, because JDK 24 and later warn of
- * each attempt to load native code, and of {@code Unsafe}.
+ * ProjectLz4} if there is one, and otherwise the plain Java code, because Java warns of each
+ * attempt to load native code, and of {@code Unsafe}.
  */
 final class Lz4Library {
   private static final boolean IS_RELOCATED = LZ4Factory.class.getName().contains(".shaded.");

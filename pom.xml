@@ -1880,7 +1880,8 @@
                   <include>src/*/java/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
-                  <version>2.0.0</version>
+                  <!-- Version 2 has another layout for lambdas, and 1.37 fails in this plugin. -->
+                  <version>1.36.1</version>
                 </googleJavaFormat>
               </java>
             </configuration>

@@ -14,8 +14,8 @@ import java.io.IOException;
  *   <li>There are no spaces. Names keep their order; a repeated name has its first place and its
  *       last value.
  *   <li>Whole numbers keep their digits. Other numbers become doubles, which Java spells: {@code
- *       1.10} is {@code 1.1}, and {@code 1e2} is {@code 100.0}. A proxy on a Java before 19 spells a
- *       few doubles differently, such as {@code 2e23}.
+ *       1.10} is {@code 1.1}, and {@code 1e2} is {@code 100.0}. A proxy on a Java before 19 spells
+ *       a few doubles differently, such as {@code 2e23}.
  *   <li>Only quotes, backslashes, control characters and surrogates, as in an emoji, are escaped.
  * </ul>
  */

@@ -69,7 +69,7 @@ public final class EmbeddedNode implements AutoCloseable {
       throw new IllegalStateException(
           "The node did not start, which is a bug of Gofka", failed.getCause());
     } catch (InterruptedException interrupted) {
-      var unused = starting.thenAccept(GofkaNode::stop); // Nobody else could.
+      var _ = starting.thenAccept(GofkaNode::stop); // Nobody else could.
       throw interrupted;
     }
   }

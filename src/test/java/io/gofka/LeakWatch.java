@@ -76,6 +76,7 @@ public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
   }
 
   /** Until what was unreachable is known to be. */
+  @SuppressWarnings("ReferenceEquality") // The very reference.
   private static void collect() throws InterruptedException {
     ReferenceQueue<Object> collected = new ReferenceQueue<>();
     WeakReference<Object> mark = new WeakReference<>(new Object(), collected);

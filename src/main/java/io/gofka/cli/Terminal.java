@@ -100,6 +100,7 @@ public final class Terminal extends PrintWriter {
     target.println();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is no dependency.
   @Override
   public PrintWriter format(String format, Object... values) {
     return format(Locale.getDefault(Locale.Category.FORMAT), format, values);

@@ -25,7 +25,7 @@ public abstract class JsonType<T> {
           declared.getTypeName()
               + " doesn't tell the type at run time: name each class, as in new JsonType<List<Order>>() {}");
     }
-    this.type = ((ParameterizedType) declared).getActualTypeArguments()[0];
+    this.type = own.getActualTypeArguments()[0];
   }
 
   private static boolean hasVariable(Type type) {

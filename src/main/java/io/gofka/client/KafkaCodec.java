@@ -40,6 +40,7 @@ public final class KafkaCodec<T> implements Codec<T> {
     return deserializer.deserialize(null, bytes);
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very array, not one with equal bytes.
   @Override
   public byte[] encodeFor(CodecContext context, T value) {
     Headers headers = headersOf(context);

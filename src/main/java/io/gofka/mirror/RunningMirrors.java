@@ -63,13 +63,13 @@ final class RunningMirrors {
     for (var all = byName.entrySet().iterator(); all.hasNext(); ) {
       var one = all.next();
       if (image.mirrors().mirror(one.getKey()).filter(one.getValue()::fits).isEmpty()) {
-        var unused = one.getValue().close();
+        var _ = one.getValue().close();
         all.remove();
       }
     }
     for (String name : List.copyOf(restores.keySet())) {
       if (image.mirrors().mirror(name).filter(MirrorImage::isRestore).isEmpty()) {
-        var unused = restores.remove(name).close();
+        var _ = restores.remove(name).close();
       }
     }
     for (MirrorImage mirror : image.mirrors().byName().values()) {

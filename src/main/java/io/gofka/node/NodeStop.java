@@ -118,7 +118,7 @@ final class NodeStop {
 
   /** Runs {@code next} when the work or the time has ended. Needs no event loop. */
   private static void afterAtMost(long limitMs, Future<?> work, Runnable next) {
-    var unused =
+    var _ =
         work.toCompletionStage()
             .toCompletableFuture()
             .orTimeout(limitMs, TimeUnit.MILLISECONDS)

@@ -128,7 +128,7 @@ final class NodeThreads implements ExecutorServiceFactory {
       }
       // Vert.x tells the other loops only when the acceptor's loop has ended.
       for (Loop loop : loops) {
-        var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       }
       while (!rounds.isTerminated()) {
         cancelScheduledTasks();

@@ -53,7 +53,7 @@ class ArchivedPacksTest {
   @Test
   void fullRoundEndsTheWarning() {
     assertTrue(warnsAfter(HOUR_MS));
-    var unused = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true);
+    var _ = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true);
     assertFalse(warnsAfter(HOUR_MS));
     fixture.restore(fixture.target(), EVERYTHING);
   }

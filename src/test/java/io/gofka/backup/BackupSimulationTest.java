@@ -153,7 +153,7 @@ class BackupSimulationTest {
       if (random.nextInt(3) > 0) {
         jump.run();
       } else {
-        var unused = cluster.pause(random.nextInt(100)).onSuccess(later -> jump.run());
+        var _ = cluster.pause(random.nextInt(100)).onSuccess(later -> jump.run());
       }
     }
 

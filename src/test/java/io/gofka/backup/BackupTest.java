@@ -87,7 +87,7 @@ class BackupTest {
     SimulatedSource last = cluster.log(new TopicPartition("plain", 10_001));
     last.produce(false);
     last.endTransactions();
-    var unused = fixture.round();
+    var _ = fixture.round();
     SimulatedTarget target = fixture.target();
     fixture.restore(target, EVERYTHING);
     assertEquals(last.logEndOffset(), target.topics.get("plain").logs.get(10_001).end);
@@ -101,7 +101,7 @@ class BackupTest {
     }
     assertTrue(fixture.round().point().warnings().get(0).startsWith("A transaction in plain-0"));
 
-    var unused = cluster.pause(5_000).onSuccess(later -> plain.endTransactions());
+    var _ = cluster.pause(5_000).onSuccess(later -> plain.endTransactions());
     Point point = fixture.round().point();
     assertEquals(List.of(), point.warnings());
     assertEquals(
@@ -320,7 +320,7 @@ class BackupTest {
       if (ends.size() > 48) {
         plain.deleteBefore(ends.remove());
       }
-      var unused = fixture.expire();
+      var _ = fixture.expire();
     }
     // Two days of retention, three days of points, and the slack of both.
     assertTrue(packs().size() < 7 * 24, packs().size() + " packs");
@@ -465,7 +465,7 @@ class BackupTest {
     assertRefused(
         Kind.REFUSED, "newest point has", () -> new Cleanup(fixture.storage).planToForget("plain"));
     cluster.topics.remove("plain");
-    var unused = fixture.round();
+    var _ = fixture.round();
     assertEquals(last, fixture.plan(fixture.target(), topic("plain")).point());
 
     new Cleanup(fixture.storage).forget("plain");
@@ -481,7 +481,7 @@ class BackupTest {
   void forgetKeepsThePacksOfAPointThatAnotherCommandWritesBack() {
     PointName last = roundWithNewRecords().name();
     cluster.topics.remove("plain");
-    var unused = fixture.round();
+    var _ = fixture.round();
     byte[] unchanged = fixture.bucket.bytes(last.key());
     fixture.afterPut =
         () -> {
@@ -505,7 +505,7 @@ class BackupTest {
     var slow = new Backup(fixture.storage);
     PointName other = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true).name();
     cluster.pass(2 * DAY_MS);
-    var unused = fixture.round(slow, SimulatedCluster.ID, false);
+    var _ = fixture.round(slow, SimulatedCluster.ID, false);
 
     assertTrue(fixture.expire().points() > 0);
     fixture.restore(fixture.target(), BackupFixture.at(other));
@@ -526,7 +526,7 @@ class BackupTest {
   void topicThatIsCopiedAgainWhileTheUserConfirmsIsNotForgotten() {
     roundWithNewRecords();
     List<SimulatedSource> logs = cluster.topics.remove("plain");
-    var unused = fixture.round();
+    var _ = fixture.round();
     var cleanup = new Cleanup(fixture.storage);
     assertEquals(1, cleanup.planToForget("plain").points());
     cluster.topics.put("plain", logs);
@@ -557,7 +557,7 @@ class BackupTest {
     IntStream.range(0, 5).forEach(i -> roundWithNewRecords());
     PointName last = roundWithNewRecords().name();
     cluster.topics.remove("plain");
-    var unused = fixture.round();
+    var _ = fixture.round();
     cluster.topics.put("plain", List.of(new SimulatedSource(fixture.random, new UUID(9, 9))));
     IntStream.range(0, 4).forEach(i -> roundWithNewRecords());
 

@@ -181,7 +181,7 @@ class FullStorageTest {
     for (int day = 0; day < 12; day++) {
       cluster.pass(DAY_MS);
       round();
-      var unused = fixture.expire();
+      var _ = fixture.expire();
     }
     assertFalse(packs().contains(pack));
     assertAllPointsRestore();
@@ -195,7 +195,7 @@ class FullStorageTest {
     }
     fixture.bucket.delete(packs().get(2));
     cluster.pass(2 * DAY_MS);
-    var unused = new Cleanup(disk).forgetBefore(points().get(3), cluster);
+    var _ = new Cleanup(disk).forgetBefore(points().get(3), cluster);
     assertEquals(1, points().size());
     assertEquals(3, packs().size());
   }

@@ -48,7 +48,7 @@ class OddThingsTest {
 
   @Test
   void topicThatNoRoundCanReadDoesNotKeepARestoreAtAnOldPoint() {
-    var unused = round();
+    var _ = round();
     cluster.addPartition("odd");
     cluster.forbidden.add("odd");
     cluster.log(PLAIN).produce("k", Optional.of("later"));
@@ -76,7 +76,7 @@ class OddThingsTest {
 
   @Test
   void refusedTopicAndGroupAreNamedAndTheRestIsPromoted() {
-    var unused = round();
+    var _ = round();
     SimulatedTarget target = fixture.target();
     target.refused.addAll(List.of("plain", SimulatedCluster.GROUP));
 
@@ -92,7 +92,7 @@ class OddThingsTest {
 
   @Test
   void topicThatTheUserMayNotSeeIsNamedInThePlanAndNeverCreated() {
-    var unused = round();
+    var _ = round();
     SimulatedTarget target = fixture.target();
     target.forbidden.add("plain");
     assertEquals(
@@ -118,21 +118,21 @@ class OddThingsTest {
 
     cluster.selection = BackupFixture.selection(SimulatedCluster.ID, ".*", ".*");
     cluster.topics.remove("lossy");
-    var unused = round();
+    var _ = round();
     assertFalse(notes().toString().contains("lacks"), "a deleted topic is not left out");
   }
 
   @Test
   void planSaysThatNoGuaranteeCoversAMirroredTopic() {
     cluster.mirrored.add("plain");
-    var unused = round();
+    var _ = round();
     assertTrue(notes().toString().contains("A mirror was copying topic plain"), notes().toString());
   }
 
   @Test
   void planSaysThatNoGuaranteeCoversUnselectedGroups() {
     cluster.selection = BackupFixture.selection(SimulatedCluster.ID, ".*", "workers");
-    var unused = round();
+    var _ = round();
     assertTrue(notes().toString().contains("only the groups that match 'workers'"), "" + notes());
   }
 

@@ -50,7 +50,7 @@ class WrongClockTest {
     cluster.pass(HOUR_MS);
     Round.Result result = fixture.round();
     written.add(result.name());
-    var unused = fixture.expire();
+    var _ = fixture.expire();
     assertTrue(points().size() >= Math.min(written.size(), KEPT_HOURS + 1), "points are lost");
     assertEquals(written.subList(written.size() - points().size(), written.size()), points());
     return result;
@@ -211,13 +211,13 @@ class WrongClockTest {
     rounds(80);
     for (int hour = 0; hour < 20; hour++) {
       cluster.pass(HOUR_MS);
-      var unused = fixture.round();
+      var _ = fixture.round();
     }
     PointName other = fixture.round(new Backup(fixture.storage), SimulatedCluster.ID, true).name();
     byte[] point = fixture.bucket.bytes(other.key());
     fixture.bucket.delete(other.key());
     cluster.clockErrorMs = YEAR_MS;
-    var unused = fixture.round();
+    var _ = fixture.round();
 
     assertTrue(fixture.expire().points() > 0);
     fixture.bucket.put(other.key(), point);

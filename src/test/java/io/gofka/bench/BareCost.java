@@ -13,7 +13,7 @@ record BareCost(
   static final BareCost NONE = new BareCost(0, 0, 0, 0);
 
   static double cpuSecondsOf(Thread running) {
-    long nanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(running.getId());
+    long nanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(running.threadId());
     if (nanos < 0) {
       throw new IllegalStateException("there is no processor time of " + running);
     }

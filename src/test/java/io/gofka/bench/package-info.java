@@ -14,8 +14,6 @@
  * <ul>
  *   <li>The script {@code gofka} and the image set Kafka's pause target, and {@code
  *       -XX:InlineSmallCode=500 -XX:FreqInlineSize=100}, so that the JIT compiler is done sooner.
- *       If the jar's path has a space, Java 17 loads only the JDK's classes from the class-data
- *       archive.
  *   <li>BBR sets a timer for every 64 KB, which {@code reno} doesn't. All hosts have {@code reno}.
  *   <li>A virtual machine may return free memory to its host, and the next write to that memory is
  *       slow. The benchmark tries to keep 7 GB ready when it starts.

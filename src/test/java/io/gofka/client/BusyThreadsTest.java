@@ -130,7 +130,7 @@ class BusyThreadsTest {
             "login.users.shop", "shop-secret",
             "kafka.listeners", "SASL_SSL://127.0.0.1:0",
             "kafka.ssl.keystore.location", keys.toString());
-    var unused =
+    var _ =
         vertx.executeBlocking(
             () -> {
               begun.incrementAndGet();

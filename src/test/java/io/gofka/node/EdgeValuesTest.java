@@ -116,7 +116,7 @@ class EdgeValuesTest {
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       producer.initTransactions();
       producer.beginTransaction();
-      var unused = producer.send(new ProducerRecord<>("t", "kept"));
+      var _ = producer.send(new ProducerRecord<>("t", "kept"));
       producer.commitTransaction();
     }
   }

@@ -118,7 +118,7 @@ class OutgoingPortsTest {
 
   /** The start never completes, because the peer is no node. */
   private void launch(String yaml) {
-    var unused = node.withYaml(yaml).launch();
+    var _ = node.withYaml(yaml).launch();
   }
 
   /**

@@ -57,6 +57,7 @@ public final class GofkaObjects {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // A fluent setter returns the very object.
   public static <T> T create(Class<T> type, Content content) throws ReflectiveOperationException {
     T object = type.getConstructor().newInstance();
     for (Field field : fields(type)) {

@@ -118,7 +118,7 @@ final class DataAdmin {
     List<Integer> chosen = new ArrayList<>();
     long wanted = world.between(MIN_REPLICAS, known.size());
     while (chosen.size() < wanted && !known.isEmpty()) {
-      chosen.add(known.remove((int) world.between(0, known.size() - 1)));
+      chosen.add(known.remove(/* index */ (int) world.between(0, known.size() - 1)));
     }
     return chosen;
   }

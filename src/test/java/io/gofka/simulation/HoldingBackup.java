@@ -222,7 +222,7 @@ final class HoldingBackup {
                   broker.afterwards(
                       world.between(1, 2 * durationMicros),
                       () -> {
-                        var unused = handle(broker, request);
+                        var _ = handle(broker, request);
                       });
                 }
                 return handle(broker, request);

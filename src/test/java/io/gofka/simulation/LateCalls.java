@@ -64,21 +64,19 @@ final class LateCalls {
     long longest = (4 * workload.sessionTimeoutMs() * World.MILLIS) >> world.between(0, 8);
     long delayMicros = Math.min(leftMicros, world.between(1, longest));
     Promise<R> answer = Promise.promise();
-    switch ((int) world.between(0, 2)) {
-      case 0 -> {
-        return question.get().transform(lost -> broken());
-      }
+    return switch ((int) world.between(0, 2)) {
+      case 0 -> question.get().transform(lost -> broken());
       case 1 -> {
         question.get().onComplete(done -> at.afterwards(delayMicros, () -> answer.handle(done)));
-        return answer.future();
+        yield answer.future();
       }
       default -> {
         at.afterwards(
             delayMicros,
             () -> Future.succeededFuture().compose(due -> question.get()).onComplete(answer));
-        return world.chance(0.8) ? broken() : answer.future();
+        yield world.chance(0.8) ? broken() : answer.future();
       }
-    }
+    };
   }
 
   private static <R> Future<R> broken() {

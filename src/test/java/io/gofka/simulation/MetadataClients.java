@@ -237,7 +237,7 @@ final class MetadataClients {
     }
     List<Integer> brokers = new ArrayList<>(services.image().brokers().keySet());
     while (brokers.size() > topic.partitions().get(0).replicas().size()) {
-      brokers.remove((int) world.between(0, brokers.size() - 1));
+      brokers.remove(/* index */ (int) world.between(0, brokers.size() - 1));
     }
     var alter = Requests.move(partition, world.chance(0.3) ? null : brokers);
     ask(process, services, begun, Commands.ALTER_PARTITION_REASSIGNMENTS, alter, response -> {});

@@ -84,7 +84,7 @@ final class NumberedCommands implements Workload {
   @Override
   public void read(SimulatedNode node) {
     if (node.isUp() && !node.isPaused()) {
-      var unused = node.read(((Office) node.application())::onRead);
+      var _ = node.read(((Office) node.application())::onRead);
     }
   }
 

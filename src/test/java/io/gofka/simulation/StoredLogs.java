@@ -27,6 +27,7 @@ final class StoredLogs {
   private final TopicPartition partition;
 
   /** A disk never changes an array, so a file is parsed only after a write. */
+  @SuppressWarnings("UndefinedEquals") // The key is the very array.
   private final Map<byte[], Segment> parsed = new WeakHashMap<>();
 
   StoredLogs(TopicPartition partition) {

@@ -122,7 +122,7 @@ final class TransactionHistory {
 
   /** Holds even if logs lose their ends. */
   void onGiven(TransactionalProducer instance, ProducerIdAndEpoch producer, String request) {
-    if (holders.computeIfAbsent(producer, unused -> instance) != instance) {
+    if (holders.computeIfAbsent(producer, _ -> instance) != instance) {
       throw new Violation(
           "an epoch belongs to one instance",
           "%s gives %s to a second instance".formatted(request, producer));

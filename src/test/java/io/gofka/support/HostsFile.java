@@ -24,7 +24,7 @@ public final class HostsFile implements LauncherSessionListener {
     }
     write(file, LOCALHOST);
     try {
-      var unused = InetAddress.getLocalHost();
+      var _ = InetAddress.getLocalHost();
     } catch (UnknownHostException unlisted) {
       // Only this message tells the machine's name without resolving it.
       write(file, LOCALHOST + " " + unlisted.getMessage().split(":", 2)[0]);

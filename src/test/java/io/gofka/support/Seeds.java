@@ -274,7 +274,7 @@ public final class Seeds implements Iterable<Long> {
                     .takeWhile(seed -> failures.size() < MAX_LISTED_FAILURES)
                     .forEach(
                         seed -> {
-                          var unused = attempt.apply(seed);
+                          var _ = attempt.apply(seed);
                         }));
     if (failures.isEmpty()) {
       return results;

@@ -72,7 +72,9 @@ public record TieredTopic(String name, Admin admin, Bucket bucket) {
     return keys().stream()
         .flatMap(key -> ObjectKey.parse(key).stream())
         .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST)
-        .max(Comparator.comparingLong(ObjectKey::generation).thenComparing(ObjectKey::leaderEpoch))
+        .max(
+            Comparator.comparingLong(ObjectKey::generation)
+                .thenComparingInt(ObjectKey::leaderEpoch))
         .orElseThrow();
   }
 

@@ -161,7 +161,7 @@ class ClusterEndTest {
   /** With their numbers, since names come again. */
   private static Set<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
-        .map(thread -> thread.getName() + " #" + thread.getId())
+        .map(thread -> thread.getName() + " #" + thread.threadId())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

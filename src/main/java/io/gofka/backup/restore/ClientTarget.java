@@ -216,7 +216,7 @@ public final class ClientTarget implements RestoreTarget {
             .action(MirrorAction.CREATE_RESTORE.code())
             .source(point)
             .sourceClusterId(backupClusterId);
-    var unused = explainingOldNodes(() -> await(tools.mirrors().alter(request)));
+    var _ = explainingOldNodes(() -> await(tools.mirrors().alter(request)));
     hasBegun = true;
   }
 

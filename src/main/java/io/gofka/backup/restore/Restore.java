@@ -109,7 +109,7 @@ public final class Restore {
   /** An answer names only the first refusal, so the topics are then asked for one by one. */
   private void create(UpdateRestoreRequest request, Set<String> refused) {
     try {
-      var unused = target.update(request);
+      var _ = target.update(request);
     } catch (Refusal refusal) {
       RestoredTopic first = request.topics().get(0);
       if (request.topics().size() > 1) {

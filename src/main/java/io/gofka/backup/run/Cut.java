@@ -185,7 +185,7 @@ final class Cut {
         copiesAllAtMs = source.nowMs() + COPY_ALL_EVERY_MS;
       } else {
         copying.pass(purged);
-        var unused = source.await(() -> source.pause(TRANSACTION_POLL_MS));
+        var _ = source.await(() -> source.pause(TRANSACTION_POLL_MS));
       }
     }
     open.forEach(

@@ -83,7 +83,7 @@ final class Holds {
     if (areTried() && isConfirmedBy(granted)) {
       return true;
     }
-    var unused = end();
+    var _ = end();
     onFailed();
     return false;
   }

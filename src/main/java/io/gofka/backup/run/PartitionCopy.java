@@ -362,7 +362,7 @@ final class PartitionCopy {
       if (move.logStartOffset() > allowedStartOffset) {
         disturb("The cluster has deleted records.");
       }
-      var unused = takeUnpacked();
+      var _ = takeUnpacked();
       saved = SavedPartition.empty(move.logStartOffset(), saved.completeAtMs());
       firstOffset = move.logStartOffset();
     } else if (fixed == Fixed.NOTHING) {
@@ -382,7 +382,7 @@ final class PartitionCopy {
   private void beginAgain() {
     disturb("It had to be copied again.");
     passes.onNextPass();
-    var unused = takeUnpacked();
+    var _ = takeUnpacked();
     begin(SavedPartition.empty(0, clock.timestampMs()));
   }
 

@@ -126,7 +126,7 @@ public final class Round {
     try {
       return save(copyOneMoment());
     } finally {
-      var unused = source.await(() -> copier.close().otherwiseEmpty());
+      var _ = source.await(() -> copier.close().otherwiseEmpty());
     }
   }
 
@@ -227,7 +227,7 @@ public final class Round {
         }
       }
       long pauseMs = Math.max(FIRST_CUT_PAUSE_MS << cuts, holds.nextTryMs() - source.nowMs());
-      var unused = source.await(() -> source.pause(pauseMs));
+      var _ = source.await(() -> source.pause(pauseMs));
       topics.partitions().forEach(PartitionCopy::unfix);
     }
   }
@@ -277,13 +277,13 @@ public final class Round {
 
     @Override
     public void copyFor(List<TopicCopy> some, long limitMs) {
-      var unused = source.await(() -> copier.copyBriefly(some, source.nowMs() + limitMs));
+      var _ = source.await(() -> copier.copyBriefly(some, source.nowMs() + limitMs));
     }
 
     void copy(List<TopicCopy> some) {
       while (!some.stream().allMatch(TopicCopy::hasEnded)) {
         long deadlineMs = continuedAtMonotonicMs + SAVE_EVERY_MS;
-        var unused = source.await(() -> copier.copy(some, deadlineMs, Round.this::report));
+        var _ = source.await(() -> copier.copy(some, deadlineMs, Round.this::report));
         if (!some.stream().allMatch(TopicCopy::hasEnded)) {
           save(Guarantee.none("The point was written in the middle of a long round."));
         }
@@ -298,7 +298,7 @@ public final class Round {
   }
 
   private Result save(Guarantee guarantee) {
-    var unused = source.await(() -> copier.storeAll(topics.all()));
+    var _ = source.await(() -> copier.storeAll(topics.all()));
     var present = new Backup(backup.storage()); // Another run may have written points.
     LeftOut leftOut = leftOut(present);
     long timestampMs = source.timestampMs();

@@ -120,7 +120,7 @@ final class TopicCopies {
   void update() {
     TopicListing listed = source.topics();
     if (!shapesIn(listed).equals(shapes)) {
-      var unused = read(listed);
+      var _ = read(listed);
     }
   }
 

@@ -74,7 +74,7 @@ public final class FileStorage implements Storage {
       folderSync.sync(file.getParent());
     } catch (IOException failure) {
       boolean isFull = !isMoved && isForLackOfRoom(failure, bytes.length);
-      var unused = part.toFile().delete(); // It may fill the disk.
+      var _ = part.toFile().delete(); // It may fill the disk.
       BackupException failed = failed("written", key, failure);
       throw isFull ? new DiskFullException(failed.getMessage()) : failed;
     }
@@ -116,7 +116,7 @@ public final class FileStorage implements Storage {
 
   @Override
   public Optional<byte[]> get(Bucket.Entry object) {
-    var unused = Storage.checkedSize(object);
+    var _ = Storage.checkedSize(object);
     Path file = root.resolve(object.key());
     try (var in = new FileInputStream(file.toFile())) {
       return Optional.of(in.readAllBytes());

@@ -114,6 +114,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     context = ctx;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very buffer, not one with equal bytes.
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     owner.onArrived();

@@ -88,6 +88,7 @@ final class RequestMemory {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very reader.
   private boolean mayContinue(Reader reader) {
     return !unfinished.isEmpty() && unfinished.iterator().next() == reader;
   }

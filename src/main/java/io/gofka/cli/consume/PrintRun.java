@@ -54,11 +54,10 @@ final class PrintRun {
    * @return whether the source is done
    * @throws IOException when the output can't be written
    */
-  @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
   boolean run(RecordSource source, Gofka kafka) throws IOException {
     try (var reader =
             new WaitingReader<Delivery<KafkaRecord<byte[], byte[]>>>(it -> size(it.item()));
-        CtrlC unused = new CtrlC(() -> end(reader, kafka))) {
+        CtrlC _ = new CtrlC(() -> end(reader, kafka))) {
       printer.begin(out);
       source.records().subscribe().withSubscriber(reader);
       print(source, reader);

@@ -48,7 +48,7 @@ final class ExplainLag implements Callable<Integer> {
     if (watchMs < LagWatch.MIN_WATCH_MS) {
       throw connection.mistake(
           "--watch takes at least %s seconds, not %s"
-              .formatted(TimeUnit.MILLISECONDS.toSeconds(LagWatch.MIN_WATCH_MS), watchSeconds));
+              .formatted(LagWatch.MIN_WATCH_MS / 1_000, watchSeconds));
     }
     return connection.use(
         kafka -> {

@@ -35,7 +35,7 @@ public final class KubernetesCommand implements Callable<Integer> {
         spec.commandLine(), "Name a command: prepare, before-change, wait or after-change.");
   }
 
-  private abstract static class Step implements Callable<Integer> {
+  abstract static class Step implements Callable<Integer> {
     @Spec CommandSpec spec;
 
     abstract void run() throws InterruptedException;
@@ -118,7 +118,7 @@ public final class KubernetesCommand implements Callable<Integer> {
     }
   }
 
-  private abstract static class ChangeStep extends Step {
+  abstract static class ChangeStep extends Step {
     static final long PAUSE_MS = 1_000;
 
     @Parameters(

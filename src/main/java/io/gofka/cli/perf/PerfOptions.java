@@ -68,7 +68,6 @@ final class PerfOptions {
   }
 
   /** Measures until the load is done or Ctrl-C is pressed, and prints the result. */
-  @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
   int measure(Map<String, String> ownProperties, Partitions needed, Load load) {
     properties.forEach(this::requireUsable);
     Map<String, String> all = new TreeMap<>(ownProperties);
@@ -79,7 +78,7 @@ final class PerfOptions {
           requireLeaders(kafka, needed);
           Measurement measurement = new Measurement();
           AtomicBoolean printed = new AtomicBoolean();
-          try (CtrlC unused = new CtrlC(() -> print(measurement, printed))) {
+          try (CtrlC _ = new CtrlC(() -> print(measurement, printed))) {
             run(kafka, measurement, load);
           }
           print(measurement, printed);
@@ -100,11 +99,10 @@ final class PerfOptions {
     }
   }
 
-  @SuppressWarnings("try") // The progress isn't called here.
   private void run(Gofka kafka, Measurement measurement, Load load) {
     PrintWriter errors =
         connection.json() ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getErr();
-    try (Progress unused = new Progress(measurement, errors)) {
+    try (Progress _ = new Progress(measurement, errors)) {
       load.run(kafka, measurement);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

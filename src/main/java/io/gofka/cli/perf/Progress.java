@@ -16,7 +16,7 @@ final class Progress implements AutoCloseable {
           });
 
   Progress(Measurement measurement, PrintWriter errors) {
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> errors.println(measurement.sinceLast().progress()), 1, 1, TimeUnit.SECONDS);
   }

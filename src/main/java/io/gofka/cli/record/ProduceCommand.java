@@ -366,7 +366,6 @@ public final class ProduceCommand implements Callable<Integer> {
     };
   }
 
-  @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
   private int send(Gofka kafka, SendReport report) {
     // In a strict run, the topic's rules warn of old records.
     OldRecords old =
@@ -375,7 +374,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions())
             : OldRecords.NONE;
     SendRun run = new SendRun(kafka, report, report::warn, old);
-    try (CtrlC unused = new CtrlC(() -> report.print(run, true))) {
+    try (CtrlC _ = new CtrlC(() -> report.print(run, true))) {
       sendAll(run);
       if (mustStop(run)) {
         report.stoppedAt(records.place());

@@ -50,7 +50,8 @@ public record MeasuredLag(
   public SortedMap<TopicPartition, Long> committedOffsets() {
     SortedMap<TopicPartition, Long> all =
         new TreeMap<>(
-            Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition));
+            Comparator.comparing(TopicPartition::topic)
+                .thenComparingInt(TopicPartition::partition));
     all.putAll(unmeasured);
     lag.partitions().forEach(each -> all.put(each.partition(), each.committedOffset()));
     return all;

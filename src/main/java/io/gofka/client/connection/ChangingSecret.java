@@ -94,7 +94,7 @@ public final class ChangingSecret implements Secret {
   private void ask(long nowMs) {
     CompletableFuture<String> asked = new CompletableFuture<>();
     answer = asked;
-    var unused =
+    var _ =
         ClientThreads.callWithin(threads, limits.timeoutMs(), source)
             .whenComplete(
                 (value, failure) -> {

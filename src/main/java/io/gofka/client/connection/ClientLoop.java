@@ -159,6 +159,7 @@ public final class ClientLoop {
   }
 
   /** The context on which a caller wants its handlers called: its own, or this one. */
+  @SuppressWarnings("ReferenceEquality") // The very context.
   public UserContext handlersContext() {
     if (usesExecutor()) {
       return executors.orElseThrow().capture();
@@ -252,6 +253,7 @@ public final class ClientLoop {
    * Runs it on the context of a subscriber: at once if that is this loop. When that context's
    * Vert.x is closed, the calling thread runs it.
    */
+  @SuppressWarnings("ReferenceEquality") // The very context.
   public void deliver(Context subscriber, Runnable answer) {
     deliver(subscriber == context ? own : new VertxContext(subscriber), answer);
   }

@@ -88,7 +88,7 @@ public final class ClientThreads {
                 done.completeExceptionally(failure);
               }
             });
-    var unused =
+    var _ =
         done.orTimeout(ms, TimeUnit.MILLISECONDS)
             .whenComplete((result, failure) -> task.cancel(failure instanceof TimeoutException));
     return done;

@@ -146,6 +146,7 @@ final class HostExecutors {
       return steps.peek();
     }
 
+    @SuppressWarnings("ReferenceEquality") // The very executor.
     void run(Step first) {
       long endMs = clock.nowMs() + MAX_TURN_MS;
       Line outer = RUNNING.get();

@@ -83,7 +83,7 @@ public final class KerberosTickets implements Secret {
     // The principal's expiry goes by the monotonic clock, which stops while the machine sleeps.
     held.filter(KerberosCredentials::hasExpired).ifPresent(this::discard);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    var unused =
+    var _ =
         principal
             .get()
             .whenComplete(

@@ -85,7 +85,7 @@ final class NodeAddresses {
       forgetNodes();
     }
     List<HostPort> all = new ArrayList<>(addresses());
-    all.sort(Comparator.comparing(this::failedAtMs));
+    all.sort(Comparator.comparingLong(this::failedAtMs));
     return all;
   }
 

@@ -58,7 +58,7 @@ final class TlsHandshakes {
     SslHandler handler = new SslHandler(engine, threads);
     handler.setHandshakeTimeoutMillis(timeoutMs);
     Channels.of(socket).pipeline().addFirst("ssl", handler);
-    var unused =
+    var _ =
         handler
             .handshakeFuture()
             .addListener(

@@ -35,11 +35,13 @@ final class BlockingHandlers<T> implements Handlers {
   }
 
   /** Whether this thread runs a handler of it, which would wait for itself. */
+  @SuppressWarnings("ReferenceEquality") // The very consumer.
   static boolean isHandlerOf(Shell consumer) {
     return RUNNING.get() != null && RUNNING.get().consumer == consumer;
   }
 
   /** Whether this thread is one of these, and runs a handler. */
+  @SuppressWarnings("ReferenceEquality") // The very executor.
   static boolean isHandlerOn(Executor threads) {
     return RUNNING.get() != null && RUNNING.get().threads == threads;
   }

@@ -200,6 +200,7 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
         .andThen(moved -> revocations.decrementAndGet());
   }
 
+  @SuppressWarnings("ReferenceEquality") // Another move may have an equal set.
   private Future<Void> prepareAndGiveAway(Set<TopicPartition> moving, String reason, long maxMs) {
     long endMs = Clock.SYSTEM.nowMs() + maxMs;
     Set<TopicPartition> notLost = new HashSet<>(moving);

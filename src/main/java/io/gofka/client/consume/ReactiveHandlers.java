@@ -67,8 +67,7 @@ final class ReactiveHandlers<T> implements Handlers {
       if (ready.isDone()) {
         new Run(job).proceed();
       } else { // A failure is the handler's, when it decodes.
-        var unused =
-            ready.whenComplete((any, failure) -> context.execute(() -> new Run(job).proceed()));
+        var _ = ready.whenComplete((any, failure) -> context.execute(() -> new Run(job).proceed()));
       }
     }
     if (!waiting.isEmpty()) {

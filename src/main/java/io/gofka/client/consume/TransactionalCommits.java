@@ -117,6 +117,7 @@ final class TransactionalCommits implements Committing {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very transaction.
   @Override
   public Optional<HandlerFailure> onFailed(
       HandlerTask task, int done, Throwable failure, long nowMs) {

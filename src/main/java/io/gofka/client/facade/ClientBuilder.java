@@ -180,7 +180,7 @@ public final class ClientBuilder implements Gofka.Builder {
    */
   public ClientBuilder checkProperties() {
     GivenProperties given = new GivenProperties(properties, security);
-    var unused = ClientProperties.read(given);
+    var _ = ClientProperties.read(given);
     given.refuseMistakes();
     return this;
   }

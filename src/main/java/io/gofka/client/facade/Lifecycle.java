@@ -187,6 +187,7 @@ final class Lifecycle {
   }
 
   /** Whether a context ends with the client. */
+  @SuppressWarnings("ReferenceEquality") // The very instance of Vert.x.
   private boolean isOwn(Context context) {
     return ownsVertx && context != null && context.owner() == loop.vertx();
   }

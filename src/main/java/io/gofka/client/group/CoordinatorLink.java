@@ -75,6 +75,7 @@ public final class CoordinatorLink {
     return send(patient, call);
   }
 
+  @SuppressWarnings("ReferenceEquality") // A later lookup is another object.
   private <R extends ApiMessage> Future<R> send(NodeConnections connections, Call<R> call) {
     if (coordinator.failed()) {
       coordinator = find();

@@ -43,11 +43,13 @@ public final class Observer {
     return tracer;
   }
 
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   public boolean hasMeters() {
     return meters != Meters.NONE;
   }
 
   /** Whether it has meters or spans. */
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   public boolean isOn() {
     return hasMeters() || tracer != Tracer.NONE;
   }

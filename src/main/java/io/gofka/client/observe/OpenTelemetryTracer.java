@@ -34,6 +34,7 @@ public final class OpenTelemetryTracer implements Tracer, Instrumentation {
 
   private static final TextMapGetter<List<Header>> LAST_HEADER =
       new TextMapGetter<>() {
+        @SuppressWarnings("deprecation") // It is abstract in OpenTelemetry 1.31.
         @Override
         public Iterable<String> keys(List<Header> headers) {
           return headers.stream().map(Header::name).toList();

@@ -74,7 +74,7 @@ public final class SslProperties {
   /** Reads the files. */
   public ClientTls checked() {
     ClientTls.Stores stores = stores();
-    var unused = orMistake(stores::load);
+    var _ = orMistake(stores::load);
     return stores;
   }
 

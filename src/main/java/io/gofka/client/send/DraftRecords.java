@@ -44,7 +44,7 @@ final class DraftRecords {
   }
 
   private void watch(String topic, QueuedRecord first) {
-    var unused =
+    var _ =
         first
             .content()
             .finished()
@@ -52,6 +52,7 @@ final class DraftRecords {
             .whenCompleteAsync((content, failure) -> release(topic, first), loop);
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very record.
   private void release(String topic, QueuedRecord first) {
     Deque<QueuedRecord> waiting = byTopic.get(topic);
     if (waiting == null || waiting.peek() != first) {

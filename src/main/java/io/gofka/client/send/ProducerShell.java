@@ -136,6 +136,7 @@ final class ProducerShell {
    * @throws GofkaException when it can't be encoded
    * @throws IllegalStateException when the client is closed
    */
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   <R extends QueuedRecord> R encode(
       RecordToSend<?, ?> record, Span caller, Function<EncodedRecord, R> queued) {
     if (isClosed) {

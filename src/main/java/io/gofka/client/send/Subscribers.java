@@ -35,6 +35,7 @@ final class Subscribers {
   /**
    * @param answer is called with each record and its place in the list
    */
+  @SuppressWarnings("ReferenceEquality") // The very context.
   void tell(List<QueuedRecord> records, ObjIntConsumer<QueuedRecord> answer) {
     if (records.isEmpty()) {
       return;
@@ -72,6 +73,7 @@ final class Subscribers {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very context.
   private static void tellOne(QueuedRecord record, int place, ObjIntConsumer<QueuedRecord> answer) {
     Span.Scope span = record.caller().enter();
     try (span) {

@@ -41,6 +41,7 @@ public final class Transactions {
   }
 
   /** As {@link io.gofka.client.Gofka#transaction}. */
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   public <T> Uni<T> run(String id, Function<Sender, Uni<T>> work) {
     Objects.requireNonNull(work, "work");
     if (id == null || id.isBlank()) {

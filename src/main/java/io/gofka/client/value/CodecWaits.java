@@ -70,6 +70,7 @@ public final class CodecWaits {
   }
 
   /** Done when the codecs can decode all these records at once, or know why they can't. */
+  @SuppressWarnings("UndefinedEquals") // Each future counts once, by its identity.
   public static CompletableFuture<?> prepare(
       Codec<?> key, Codec<?> value, List<StoredRecord> records) {
     Set<CompletableFuture<?>> open = new HashSet<>();

@@ -26,7 +26,7 @@ public final class PreparedSteps {
       return;
     }
     waiting.add(new Step(ready, action));
-    var unused = ready.whenComplete((any, failure) -> context.execute(() -> goOn()));
+    var _ = ready.whenComplete((any, failure) -> context.execute(() -> goOn()));
   }
 
   private void goOn() {

@@ -84,6 +84,7 @@ public final class RecordContext implements CodecContext {
   }
 
   /** Whether a codec around the one with the draft has made other bytes of it. */
+  @SuppressWarnings("ReferenceEquality") // The very array, not one with equal bytes.
   boolean isMadeOfDraft(byte[] returned) {
     return hasDraft() && returned != draft;
   }

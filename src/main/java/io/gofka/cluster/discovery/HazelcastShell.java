@@ -68,6 +68,7 @@ final class HazelcastShell {
     changed.run();
   }
 
+  @SuppressWarnings("ReferenceEquality") // A failure without a cause is its own root.
   private String reason(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {

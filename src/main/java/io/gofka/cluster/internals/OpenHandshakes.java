@@ -25,7 +25,7 @@ public final class OpenHandshakes {
       VertxHttp2ConnectionHandler<?> http2 =
           channel.pipeline().get(VertxHttp2ConnectionHandler.class);
       if (http2 != null && !http2.connectFuture().isDone()) {
-        var unused = channel.pipeline().firstContext().close();
+        var _ = channel.pipeline().firstContext().close();
       }
     }
   }

@@ -51,7 +51,7 @@ public final class TlsOrPlaintext extends SslHandler {
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
       throws Exception {
     if (isPlaintext) {
-      var unused = context.write(message, promise);
+      var _ = context.write(message, promise);
     } else {
       super.write(context, message, promise);
     }

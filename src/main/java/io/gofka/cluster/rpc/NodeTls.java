@@ -76,7 +76,7 @@ public final class NodeTls {
 
   /** Follows the files until the calling verticle ends. */
   void watch(Vertx vertx) {
-    var unused = load().watch(vertx);
+    var _ = load().watch(vertx);
   }
 
   HttpServerOptions applyTo(HttpServerOptions options) {

@@ -38,7 +38,7 @@ record SecretProofs(
 
   /** Loads the JDK's classes for this, which takes too long for an event loop. */
   static void load() {
-    var unused = new SecretProofs(newNonce(), newNonce(), "", "").proof("unused", "", "");
+    var _ = new SecretProofs(newNonce(), newNonce(), "", "").proof("unused", "", "");
   }
 
   /** One for each value of the secret. */

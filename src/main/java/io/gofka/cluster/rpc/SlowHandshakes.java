@@ -45,7 +45,7 @@ final class SlowHandshakes {
   void release(NodeConnection connection) {
     Target target = connection.target();
     if (connection.wasSlowToOpen() && connection.isOpen() && hasRoomFor(target)) {
-      kept.put(target, new Kept(connection, vertx.setTimer(KEPT_MS, unused -> drop(target))));
+      kept.put(target, new Kept(connection, vertx.setTimer(KEPT_MS, _ -> drop(target))));
     } else {
       connection.close();
     }

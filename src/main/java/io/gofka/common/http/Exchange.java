@@ -176,7 +176,7 @@ final class Exchange {
   private void onConnected(Route route, HttpClientRequest open) {
     open.connection().exceptionHandler(failsTheRequestToo -> {});
     if (!needsConnection()) {
-      open.exceptionHandler(unused -> {}).connection().close();
+      open.exceptionHandler(_ -> {}).connection().close();
       return;
     }
     use(route);
@@ -190,7 +190,7 @@ final class Exchange {
   private void read(Route route, HttpClientResponse response) {
     // Plain HTTP has no tunnel, so the proxy answers the request itself.
     if (response.statusCode() == PROXY_DEMANDS_LOGIN && jdk.use().takesOver(route, true)) {
-      response.exceptionHandler(unused -> {});
+      response.exceptionHandler(_ -> {});
       used = Optional.empty();
       connectByJdk(route);
       return;

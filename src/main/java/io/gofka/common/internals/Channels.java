@@ -64,7 +64,7 @@ public final class Channels {
     ConnectionBase connection = (ConnectionBase) socket;
     connection.reportBytesWritten(bytes.readableBytes());
     PromiseInternal<Void> written = connection.context().promise();
-    var unused = handlerContext(socket).writeAndFlush(bytes).addListener(written);
+    var _ = handlerContext(socket).writeAndFlush(bytes).addListener(written);
     return written.future();
   }
 

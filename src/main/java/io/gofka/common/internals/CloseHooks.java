@@ -29,6 +29,7 @@ public final class CloseHooks {
   }
 
   /** These hooks run after the verticle's {@code stop()}. Empty for a context of no verticle. */
+  @SuppressWarnings("ReferenceEquality") // The very hooks of Vert.x itself.
   public static Optional<CloseHooks> ofVerticle(Context context) {
     CloseFuture hooks = ((ContextInternal) context).closeFuture();
     return hooks == of(context.owner()).hooks

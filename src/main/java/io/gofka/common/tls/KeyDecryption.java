@@ -46,7 +46,7 @@ final class KeyDecryption {
 
   private KeyDecryption() {}
 
-  /** An EncryptedPrivateKeyInfo (RFC 5958). The JDK 17 reads only some of those with PBES2. */
+  /** An EncryptedPrivateKeyInfo (RFC 5958). The JDK reads only some of those with PBES2. */
   static byte[] pkcs8(byte[] encoded, String password, String origin)
       throws GeneralSecurityException {
     Der info = Der.parse(encoded);

@@ -64,20 +64,17 @@ final class LeadershipCheckShell {
   }
 
   private static Future<Void> judge(LeadershipClaim claim, Verdict verdict, Runnable onSuperseded) {
-    switch (verdict) {
-      case CONFIRMED -> {
-        return Future.succeededFuture();
-      }
+    return switch (verdict) {
+      case CONFIRMED -> Future.succeededFuture();
       case SUPERSEDED -> {
         onSuperseded.run();
-        return Future.failedFuture(notConfirmed(claim, "another broker leads it"));
+        yield Future.failedFuture(notConfirmed(claim, "another broker leads it"));
       }
-      default -> {
-        return Future.failedFuture(
-            notConfirmed(
-                claim, "no controller answers, nor does a broker that may lead it by now"));
-      }
-    }
+      default ->
+          Future.failedFuture(
+              notConfirmed(
+                  claim, "no controller answers, nor does a broker that may lead it by now"));
+    };
   }
 
   private static ApiException notConfirmed(LeadershipClaim claim, String why) {

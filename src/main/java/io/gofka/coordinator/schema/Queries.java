@@ -33,6 +33,7 @@ final class Queries {
     this.subjects = topic.subjects();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is no dependency.
   static RegistryException refusal(int code, String format, Object... values) {
     return new RegistryException(code, String.format(Locale.ROOT, format, values));
   }

@@ -243,7 +243,7 @@ final class Subjects {
   Stream<Version> uses(int id) {
     return byId.get(id).uses.stream()
         .map(name -> find(name).orElseThrow())
-        .sorted(Comparator.comparing(Version::subject).thenComparing(Version::version));
+        .sorted(Comparator.comparing(Version::subject).thenComparingInt(Version::version));
   }
 
   /** The versions that refer to one, in the order of their ids. */

@@ -62,7 +62,7 @@ final class TransactionalIds {
     record
         .value()
         .ifPresentOrElse(
-            metadata -> entries.computeIfAbsent(id, unused -> new Entry()).metadata = metadata,
+            metadata -> entries.computeIfAbsent(id, _ -> new Entry()).metadata = metadata,
             () -> entries.remove(id));
     heapBytes += (entries.size() - before) * bytesOf(id);
     if (record.value().filter(metadata -> metadata.state().isOpen()).isPresent()) {

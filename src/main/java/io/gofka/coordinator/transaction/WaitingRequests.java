@@ -47,7 +47,7 @@ final class WaitingRequests {
       long requestId,
       Continuation whenEnded,
       Continuation whenLate) {
-    Map<Long, Waiting> ofId = waiting.computeIfAbsent(id, unused -> new LinkedHashMap<>());
+    Map<Long, Waiting> ofId = waiting.computeIfAbsent(id, _ -> new LinkedHashMap<>());
     if (ofId.size() >= MAX_WAITING) {
       whenLate.runFor(step, requestId);
       return;

@@ -278,7 +278,7 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     claim.release();
     Predicate<Refused> last = reader;
     take(why -> false);
-    var unused = last.test(Admission.incomplete());
+    var _ = last.test(Admission.incomplete());
     context.fireChannelInactive();
   }
 
@@ -288,7 +288,7 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
 
   private void close(WebSocketCloseStatus status) {
     if (isSocket()) {
-      var unused = channel.writeAndFlush(new CloseWebSocketFrame(status));
+      var _ = channel.writeAndFlush(new CloseWebSocketFrame(status));
     }
     close();
   }

@@ -68,6 +68,7 @@ final class OwnReport {
     return Future.join(begun).<Void>mapEmpty().otherwiseEmpty();
   }
 
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   private <T> Future<?> begin(Reading<T> reading, Interests interests, long nowMs) {
     Section<T> section = reading.source.section();
     reading.underWay = true;

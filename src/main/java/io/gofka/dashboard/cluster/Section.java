@@ -52,6 +52,7 @@ public abstract class Section<T> {
     return new Mapped(content, write(content, type, before));
   }
 
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   private static Object write(Object value, JavaType type, Mapped before) {
     if (value == before.value()) {
       return before.json();
@@ -73,6 +74,7 @@ public abstract class Section<T> {
   }
 
   /** The content of what a node has sent; without a value if it can't be read. */
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   final Mapped read(Map<String, Object> json, Mapped before) {
     try {
       return json == before.json() ? before : new Mapped(read(json, type, before), json);
@@ -88,6 +90,7 @@ public abstract class Section<T> {
     return (T) read(Map.of(), type, Mapped.NONE);
   }
 
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   private Object read(Object json, JavaType type, Mapped before) {
     if (before.value() != null && plain(json) == plain(before.json())) {
       return before.value();

@@ -9,6 +9,7 @@ public final class MergePatch {
   private MergePatch() {}
 
   /** What has to be merged into {@code before} to get {@code after}; empty when they are equal. */
+  @SuppressWarnings("ReferenceEquality") // A shared map needs no comparison.
   public static JsonObject between(JsonObject before, JsonObject after) {
     JsonObject patch = new JsonObject();
     for (Map.Entry<String, Object> entry : after) {

@@ -13,12 +13,14 @@ public final class SharedParts {
   private SharedParts() {}
 
   /** An object equal to {@code now}; {@code before} itself if that is equal. */
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   public static JsonObject of(JsonObject before, JsonObject now) {
     Map<String, Object> shared = share(before.getMap(), now.getMap());
     return shared == before.getMap() ? before : new JsonObject(shared);
   }
 
   /** Nothing is allocated for what is equal, which is most of a large state. */
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   private static Map<String, Object> share(Map<String, Object> before, Map<String, Object> now) {
     if (before == now) {
       return before;
@@ -54,6 +56,7 @@ public final class SharedParts {
     return first;
   }
 
+  @SuppressWarnings("ReferenceEquality") // What is unchanged is the same object.
   private static Object part(Object old, Object now) {
     Map<String, Object> oldMap = map(old);
     Map<String, Object> nowMap = map(now);

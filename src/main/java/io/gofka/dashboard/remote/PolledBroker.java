@@ -91,6 +91,7 @@ final class PolledBroker {
     return offsets.state().gap().filter(gap -> gap.kind() != Gap.Kind.PENDING).isPresent();
   }
 
+  @SuppressWarnings("ReferenceEquality") // A map that has changed is another object.
   private void renewPartitions() {
     if (reportedLogs == offsets.logs() && reportedSizes == disks.sizes()) {
       return;

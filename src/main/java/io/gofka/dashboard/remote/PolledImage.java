@@ -80,6 +80,7 @@ final class PolledImage {
   }
 
   /** Takes over what the polls know now. Views keep their results until the offset rises. */
+  @SuppressWarnings("ReferenceEquality") // A set that has changed is another object.
   void renew() {
     if (!assemble(image.metadataOffset()).equals(image)
         || knownSettings != settings.known()

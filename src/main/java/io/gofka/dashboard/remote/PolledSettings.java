@@ -51,6 +51,7 @@ final class PolledSettings {
     this.protectionPoll = new Poll(source.clock(), "The protection of topics is unknown.");
   }
 
+  @SuppressWarnings("ReferenceEquality") // A map that has changed is another object.
   void onTopics(PMap<UUID, TopicImage> next) {
     if (next != topics) {
       for (TopicImage topic : topics.values()) {

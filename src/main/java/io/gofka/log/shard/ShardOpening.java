@@ -355,7 +355,7 @@ final class ShardOpening {
         return !lastRun.wasInThisBoot(partition.id());
       }
 
-      /** The noted epoch tells damage from metadata that was rolled back. */
+      // The noted epoch tells damage from metadata that was rolled back.
       @Override
       public boolean mayHaveEpoch(int leaderEpoch) {
         return !next.isImageCurrent()

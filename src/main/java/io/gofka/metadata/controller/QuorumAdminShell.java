@@ -89,7 +89,7 @@ final class QuorumAdminShell {
         observers.add(describe(broker, moment));
       }
     }
-    Comparator<Replica> order = Comparator.comparing(Replica::id).thenComparing(Replica::nodeId);
+    Comparator<Replica> order = Comparator.comparingInt(Replica::id).thenComparing(Replica::nodeId);
     voters.sort(order);
     observers.sort(order);
     PartitionData partition =

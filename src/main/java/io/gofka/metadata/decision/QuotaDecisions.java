@@ -66,7 +66,7 @@ public final class QuotaDecisions {
     List<EntityData> parts = new ArrayList<>();
     names.forEach(
         (type, name) -> parts.add(new EntityData().entityType(type).entityName(name.orElse(null))));
-    var unused = checked(entity(parts), new OpData().key(key).value(value));
+    var _ = checked(entity(parts), new OpData().key(key).value(value));
   }
 
   /** The result for an entry, without an error. */

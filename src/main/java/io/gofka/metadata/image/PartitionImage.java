@@ -208,6 +208,7 @@ public record PartitionImage(
     return outOfSyncCount() > 0;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same list needs no check.
   private static void requireSubset(String what, List<Integer> some, List<Integer> replicas) {
     if (some != replicas && !replicas.containsAll(some)) {
       throw new IllegalArgumentException(

@@ -31,7 +31,7 @@ public record ScramCredentialImage(
   /** A user and the wire code of a mechanism. */
   public record Key(String user, byte mechanism) implements Comparable<Key> {
     private static final Comparator<Key> ORDER =
-        Comparator.comparing(Key::user).thenComparing(Key::mechanism);
+        Comparator.comparing(Key::user).thenComparingInt(Key::mechanism);
 
     /** Its {@code serverKey} is a random value, from which the salts of unknown users are made. */
     public static final Key SECRET = new Key("", NO_MECHANISM);

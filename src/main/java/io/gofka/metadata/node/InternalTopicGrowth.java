@@ -136,7 +136,7 @@ final class InternalTopicGrowth {
                   Comparator.<BrokerImage, Boolean>comparing(
                           broker -> racks.contains(broker.rack()))
                       .thenComparing(broker -> load.getOrDefault(broker.id(), 0))
-                      .thenComparing(BrokerImage::id))
+                      .thenComparingInt(BrokerImage::id))
               .orElseThrow();
       candidates.remove(chosen);
       racks.add(chosen.rack());

@@ -78,7 +78,7 @@ public final class OAuthLogin {
    * @throws IllegalArgumentException for a mistake in the properties or the stores
    */
   public Map<String, String> withoutFiles() {
-    var unused = read();
+    var _ = read();
     Map<String, String> others = new TreeMap<>(options);
     Map<String, String> tls = new TreeMap<>();
     for (String name : options.keySet()) {

@@ -77,7 +77,7 @@ public final class ReferencedKey {
       now.replaceAll(machine::value);
       if (!now.equals(resolved)) {
         ClientTls.Stores next = new SslProperties(now).stores();
-        var unused = next.load();
+        var _ = next.load();
         stores = Optional.of(next);
         resolved = now;
       }

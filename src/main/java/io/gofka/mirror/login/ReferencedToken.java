@@ -39,7 +39,7 @@ final class ReferencedToken implements Secret {
   public CompletableFuture<String> get() {
     // The client expects its own exception, which thenCompose wraps.
     CompletableFuture<String> token = new CompletableFuture<>();
-    var unused =
+    var _ =
         resolving
             .get()
             .thenCompose(resolved -> latest.orElseThrow().token.get())

@@ -534,6 +534,7 @@ final class Comparison {
             steps.add(new Step.SetStartOffsets(group, topic, confirmed.get(topic).id(), offsets)));
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is no dependency.
   private void report(Kind kind, String topic, String sentences, Object... values) {
     problems.add(new Problem(kind, topic, String.format(Locale.ROOT, sentences, values)));
   }

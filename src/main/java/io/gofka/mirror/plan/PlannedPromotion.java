@@ -274,6 +274,7 @@ public final class PlannedPromotion {
     }
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is no dependency.
   private void add(Reason reason, String sentence, Object... values) {
     reasons
         .computeIfAbsent(reason, none -> new ArrayList<>())

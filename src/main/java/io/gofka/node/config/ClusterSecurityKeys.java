@@ -88,7 +88,7 @@ final class ClusterSecurityKeys {
         null,
         "a path, or a list of paths",
         text -> {
-          var unused = NodeKeyForms.path(text.split(",", -1)[0].strip());
+          var _ = NodeKeyForms.path(text.split(",", -1)[0].strip());
           return text;
         });
   }

@@ -104,7 +104,7 @@ public final class KafkaQuorum {
                 .trim()
                 .replaceFirst("^[\\w.-]*://", "")
                 .replaceFirst("^(0\\.0\\.0\\.0|\\[::])?:", "localhost:"));
-    var unused = NodeKeyForms.host(address.host());
+    var _ = NodeKeyForms.host(address.host());
     return new Voter(
         at < 0 ? Optional.empty() : Optional.of(Integer.valueOf(entry.substring(0, at).trim())),
         address);

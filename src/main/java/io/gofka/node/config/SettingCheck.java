@@ -139,7 +139,7 @@ public final class SettingCheck {
   private static void requirePaths(String value) {
     boolean ascii = value.chars().allMatch(letter -> letter < 128);
     try {
-      var unused = Path.of(value);
+      var _ = Path.of(value);
     } catch (InvalidPathException noPath) {
       if (!ascii) {
         throw new IllegalArgumentException(

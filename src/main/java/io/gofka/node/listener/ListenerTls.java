@@ -40,7 +40,7 @@ public final class ListenerTls {
   public static void check(BrokerConfig config, List<Listener> listeners) {
     for (Listener listener : listeners) {
       if (config.listener(listener.name()).securityProtocol().tls()) {
-        var unused = load(config.listener(listener.name()));
+        var _ = load(config.listener(listener.name()));
       }
     }
   }

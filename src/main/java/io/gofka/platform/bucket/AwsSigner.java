@@ -68,7 +68,7 @@ public final class AwsSigner {
             .profileFile(ProfileFileSupplier.defaultSupplier())
             .build();
     try {
-      var unused = provider.resolveCredentials();
+      var _ = provider.resolveCredentials();
       return provider;
     } catch (RuntimeException failed) {
       provider.close();

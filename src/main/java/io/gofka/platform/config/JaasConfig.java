@@ -39,7 +39,7 @@ public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) 
     List<String> ownLogin = new ArrayList<>();
     for (JaasModule module : JaasText.modules(text)) {
       if (module.isKrb5()) {
-        var unused = KerberosConfig.optionsOf(module);
+        var _ = KerberosConfig.optionsOf(module);
         continue;
       }
       requireKnown(module);

@@ -70,7 +70,7 @@ public record KerberosConfig(
 
   private static Optional<ConfigError> wrongRule(ListenerConfig gssapi) {
     try {
-      var unused = new KerberosRules(gssapi.get(SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
+      var _ = new KerberosRules(gssapi.get(SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
       return Optional.empty();
     } catch (IllegalArgumentException noRule) {
       String name = SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES.name();

@@ -81,7 +81,7 @@ public final class NamePattern {
 
   /** Does nothing if the text is a pattern that may be used. */
   public static void check(String text, String what) {
-    var unused = new NamePattern(text, what);
+    var _ = new NamePattern(text, what);
   }
 
   public boolean matches(String name) {

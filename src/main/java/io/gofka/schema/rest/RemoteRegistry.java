@@ -99,7 +99,8 @@ public final class RemoteRegistry implements Registry {
             all ->
                 all.stream()
                     .filter(version -> version.subject().startsWith(prefix))
-                    .sorted(Comparator.comparing(Version::subject).thenComparing(Version::version))
+                    .sorted(
+                        Comparator.comparing(Version::subject).thenComparingInt(Version::version))
                     .toList());
   }
 

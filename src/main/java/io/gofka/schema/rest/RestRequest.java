@@ -112,7 +112,7 @@ final class RestRequest {
 
   /** Ids of different contexts are different schemas, and the parameter subject names one. */
   int id() {
-    var unused = text("subject").map(this::local);
+    var _ = text("subject").map(this::local);
     return number(path.get(2))
         .orElseThrow(
             () -> new RegistryException(RegistryException.SCHEMA_NOT_FOUND, "An id is a number."));

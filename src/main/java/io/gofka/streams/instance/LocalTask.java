@@ -123,6 +123,7 @@ final class LocalTask implements Opening.Listener {
   }
 
   /** Commits what it has done, if that is possible in time. Afterwards it has no role. */
+  @SuppressWarnings("ReferenceEquality") // A later release is another object.
   Future<Void> release() {
     if (role == Role.LEAVING) {
       return released.future();

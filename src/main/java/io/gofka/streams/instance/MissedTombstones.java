@@ -153,7 +153,7 @@ final class MissedTombstones {
             next.accept(answer);
           }
 
-          /** Records have been deleted by other means, so a missing key proves nothing. */
+          // Records have been deleted by other means, so a missing key proves nothing.
           @Override
           public void onOutOfRange(long at) {
             reading.end();

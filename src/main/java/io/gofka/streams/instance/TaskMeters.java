@@ -35,6 +35,7 @@ final class TaskMeters {
   }
 
   /** Until the scope ends. */
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   static void start(
       Meters ofClient, String application, Scope scope, Supplier<List<TaskStatus>> status) {
     if (ofClient != Meters.NONE) {

@@ -78,7 +78,7 @@ final class WaitingRecords {
             }
           }
 
-          /** An older instance has processed the records meanwhile, and deleted them. */
+          // An older instance has processed the records meanwhile, and deleted them.
           @Override
           public void onOutOfRange(long offset) {
             reading.end();

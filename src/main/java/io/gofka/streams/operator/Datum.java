@@ -91,6 +91,7 @@ public final class Datum<T> {
   }
 
   /** Whether a codec has one form for each value, and shares no array with the value. */
+  @SuppressWarnings("ReferenceEquality") // These codecs are single objects.
   private static boolean isPlain(Object codec) {
     return codec == Codecs.STRING || codec == Codecs.INT64 || codec == Codecs.INT32;
   }
@@ -120,6 +121,7 @@ public final class Datum<T> {
     return bytes;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very codec.
   public byte[] bytes(Codec<? super T> other) {
     return other == codec ? bytes() : encode(value(), other, isKey);
   }

@@ -73,7 +73,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
         rows.row(change.key()).set(null, change);
       }
 
-      /** A deleted row, and one without a foreign key, get no answer. */
+      // A deleted row, and one without a foreign key, get no answer.
       @Override
       public void onSecond(Element<K, Update<V>> change) {
         V row = Datum.valueOf(change.value().after());

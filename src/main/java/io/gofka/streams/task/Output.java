@@ -120,6 +120,7 @@ final class Output {
   }
 
   /** With the span of the step in its headers, if there is room for that. */
+  @SuppressWarnings("ReferenceEquality") // NONE is a single object.
   private EncodedRecord traced(EncodedRecord record) {
     if (span.get() == Span.NONE) {
       return record;

@@ -119,6 +119,7 @@ public record DescribedTable<K, V>(
     return viewOf("mapWithKey", Objects.requireNonNull(function, "function"), rows);
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very codec.
   private <R> Table<K, R> viewOf(
       String label, BiFunction<? super K, ? super V, ? extends R> function, Codec<R> rows) {
     Codec<R> placed =

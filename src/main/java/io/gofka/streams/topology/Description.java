@@ -81,6 +81,7 @@ public final class Description implements Streams {
   }
 
   /** With {@code java Program.java}, not even the thread has the class loader of the program. */
+  @SuppressWarnings("ReferenceEquality") // The very class loader.
   private static List<ClassLoader> classLoadersOfCaller() {
     ClassLoader own = Description.class.getClassLoader();
     List<ClassLoader> loaders = new ArrayList<>();

@@ -21,7 +21,7 @@ public record Quota(Map<String, Optional<String>> entity, SortedMap<String, Doub
   /** An entity as people write it: {@code user=shop default-client-id}. */
   public static String text(Map<String, Optional<String>> entity) {
     return entity.keySet().stream()
-        .sorted(Comparator.comparing(TYPES::indexOf))
+        .sorted(Comparator.comparingInt(TYPES::indexOf))
         .map(type -> entity.get(type).map(name -> type + "=" + name).orElse(DEFAULT + type))
         .collect(Collectors.joining(" "));
   }

@@ -83,7 +83,7 @@ public final class RecordSchemas {
       return uses.stream().filter(use -> use.subject().equals(own)).reduce((first, later) -> later);
     }
 
-    Use use() {
+    private Use use() {
       return new Use(topic, part, id());
     }
   }

@@ -23,7 +23,9 @@ public record Losses(List<Loss> each, List<String> unprotected, Optional<String>
     each =
         each.stream()
             .sorted(
-                Comparator.comparing(Loss::isImminent).thenComparing(Losses::records).reversed())
+                Comparator.comparing(Loss::isImminent)
+                    .thenComparingLong(Losses::records)
+                    .reversed())
             .toList();
   }
 

@@ -62,7 +62,7 @@ class QueueCommandsTest {
     gofka(0, "topics create --partitions 1 " + topic);
     var producer = NODE.producer(Map.of("linger.ms", "100"));
     for (int i = 0; i < records; i++) {
-      var unused = producer.send(new ProducerRecord<>(topic, key.apply(i), "" + i));
+      var _ = producer.send(new ProducerRecord<>(topic, key.apply(i), "" + i));
     }
     producer.flush();
   }

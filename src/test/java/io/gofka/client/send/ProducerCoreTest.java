@@ -98,8 +98,6 @@ class ProducerCoreTest extends DrivenCore {
     assertFalse(((GofkaException.Unavailable) failed.cause()).outcomeUnknown());
   }
 
-  /** It was shut down in order after it had stored both, and remembers only the second one. */
-  /** Its brokers take any first number, so the second batch could be stored without the first. */
   @Test
   void partitionsThatWereAddedAreSoonUsed() {
     warmUp(1);

@@ -71,7 +71,7 @@ class TransactionSimulationTest {
     private final Random random;
     private final SimulatedCoordinator coordinator;
     private final PriorityQueue<Event> events =
-        new PriorityQueue<>(Comparator.comparingLong(Event::atMs).thenComparing(Event::number));
+        new PriorityQueue<>(Comparator.comparingLong(Event::atMs).thenComparingLong(Event::number));
     private final List<Attempt> attempts = new ArrayList<>();
     private final Predicate<Request> mayBeLate;
     private final Producer first;

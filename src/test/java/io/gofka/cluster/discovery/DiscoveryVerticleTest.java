@@ -51,10 +51,11 @@ class DiscoveryVerticleTest {
     return new FoundNode(name, Set.of(Role.BROKER), new HostPort("127.0.0.1", 1));
   }
 
+  @SuppressWarnings("ReferenceEquality") // The very instance of Vert.x.
   private DiscoveryVerticle verticle(Vertx on, String name, int port) {
     Bus bus = new Bus(on);
     if (on == vertx) {
-      var unused = bus.listen(PlatformAddresses.NODES_FOUND, announced::add);
+      var _ = bus.listen(PlatformAddresses.NODES_FOUND, announced::add);
     }
     Places places =
         new Places(

@@ -160,7 +160,7 @@ class NodeTlsTest {
   void nodesOfOneCaConnectAndChangedFilesAreUsed() throws IOException {
     assertEquals(CONNECTED, dialUntil(tls("b", node(CA), CA), server.address(), CONNECTED));
 
-    var unused = tls("a", node(OTHER), OTHER);
+    var _ = tls("a", node(OTHER), OTHER);
 
     assertEquals(CONNECTED, dialUntil(tls("c", node(OTHER), OTHER), server.address(), CONNECTED));
   }
@@ -171,7 +171,7 @@ class NodeTlsTest {
     NodeDialer dialer = dialer(tls("b", node(CA), CA, protocol));
     awaitOutcome(dialer, CONNECTED);
 
-    var unused = tls("a", node(CA), OTHER);
+    var _ = tls("a", node(CA), OTHER);
     dialUntil(tls("c", node(OTHER), CA), server.address(), CONNECTED);
 
     assertNotEquals(CONNECTED, dial(dialer, server.address()));

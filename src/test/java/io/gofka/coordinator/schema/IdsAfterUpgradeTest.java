@@ -81,7 +81,7 @@ class IdsAfterUpgradeTest {
     if (isReadable) {
       return Future.succeededFuture(topic.answer(asked));
     }
-    var unused = clock.advance(Duration.ofMinutes(1));
+    var _ = clock.advance(Duration.ofMinutes(1));
     return Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "a replica is down"));
   }
 

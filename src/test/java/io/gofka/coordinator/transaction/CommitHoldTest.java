@@ -44,7 +44,7 @@ class CommitHoldTest extends TransactionsTestBase {
 
   @Test
   void holdIsGrantedWhenEarlierCommitsHaveAllTheirMarkers() {
-    var unused = end(begun(), COMMIT, MarkerEpoch.NEXT);
+    var _ = end(begun(), COMMIT, MarkerEpoch.NEXT);
     world.failOver();
 
     Answer<Boolean> granted = hold(1);
@@ -56,7 +56,7 @@ class CommitHoldTest extends TransactionsTestBase {
 
   @Test
   void holdIsGivenUpIfAMarkerCannotBeWritten() {
-    var unused = end(begun(), COMMIT, MarkerEpoch.NEXT);
+    var _ = end(begun(), COMMIT, MarkerEpoch.NEXT);
     Answer<Boolean> granted = hold(1);
     world.pass(CommitHold.MAX_MARKER_WAIT_MS);
     assertFalse(granted.get());
@@ -134,7 +134,7 @@ class CommitHoldTest extends TransactionsTestBase {
     ProducerIdAndEpoch producer = begun();
     world.pass(TIMEOUT_MS - 1);
     assertTrue(hold(1).get());
-    var unused = end(producer, COMMIT, MarkerEpoch.NEXT);
+    var _ = end(producer, COMMIT, MarkerEpoch.NEXT);
     world.pass(HoldCommits.LEASE_MS + CommitHold.REPEAT_MS - 1);
     assertEquals(TransactionState.ONGOING, state());
     world.pass(TIMEOUT_MS);

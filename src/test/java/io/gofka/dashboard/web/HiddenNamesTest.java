@@ -204,7 +204,7 @@ class HiddenNamesTest {
             Comparator.comparing((DescribedRoute route) -> !route.isRead())
                 .thenComparing(route -> route.method().equals("DELETE"))
                 .thenComparing(route -> route.path().equals(HttpApi.PATH + "/topics/{topic}"))
-                .thenComparing(route -> -route.path().length()))
+                .thenComparingInt(route -> -route.path().length()))
         .toList();
   }
 

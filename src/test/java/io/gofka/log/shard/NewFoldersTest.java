@@ -47,7 +47,7 @@ class NewFoldersTest {
                 created.add(name);
               }
 
-              /** As a real disk answers after an I/O error. */
+              // As a real disk answers after an I/O error.
               @Override
               public boolean isFolder(String name) {
                 return !(hidesFolders && faulty.hasMetFault()) && super.isFolder(name);

@@ -186,7 +186,7 @@ final class TierModel {
   }
 
   private void put(ObjectKey key, byte[] bytes) {
-    assertArrayEquals(everPut.computeIfAbsent(key.toString(), unused -> bytes), bytes);
+    assertArrayEquals(everPut.computeIfAbsent(key.toString(), _ -> bytes), bytes);
     bucket.put(key.toString(), bytes);
   }
 
@@ -209,7 +209,7 @@ final class TierModel {
       assertFalse(piece.baseOffset() > covered, "a hole");
       covered = Math.max(covered, piece.endOffset());
       for (long offset = piece.baseOffset(); offset < piece.endOffset(); offset++) {
-        assertEquals(pieceOfOffset.computeIfAbsent(offset, unused -> piece.key()), piece.key());
+        assertEquals(pieceOfOffset.computeIfAbsent(offset, _ -> piece.key()), piece.key());
       }
     }
     assertEquals(pointer.nextOffset(), covered);

@@ -119,7 +119,7 @@ class StopPermitsTest {
     fenced.add(node);
     silent.add(node);
     List<Integer> left = new ArrayList<>(partition.isr());
-    left.remove((Integer) node);
+    left.remove(/* element */ (Integer) node);
     partition = new PartitionImage(REPLICAS, left, left.isEmpty() ? -1 : left.get(0), 1, 1);
   }
 

@@ -58,13 +58,13 @@ class RestoreMirrorTest {
         controller.refused(ErrorCode.UNSUPPORTED_VERSION, restore("m")).endsWith("first: n3"));
 
     controller.image = upgraded;
-    var unused = controller.ask(restore("m"));
+    var _ = controller.ask(restore("m"));
     assertEquals((short) 4, controller.image.featureLevels().get(Features.GOFKA_VERSION));
   }
 
   @Test
   void restoreGetsNoSource() {
-    var unused = controller.ask(restore("m"));
+    var _ = controller.ask(restore("m"));
     assertTrue(
         controller
             .refused(ErrorCode.POLICY_VIOLATION, request(MirrorAction.SET, "m").source("old:9092"))

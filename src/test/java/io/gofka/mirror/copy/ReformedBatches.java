@@ -21,6 +21,7 @@ public final class ReformedBatches {
   private static final int MAX_RECORDS = 5;
 
   private record Stored(RecordBatch batch, Record record) {
+    @SuppressWarnings("ReferenceEquality") // The very batch, not one with equal bytes.
     boolean fitsTo(Stored first) {
       return batch == first.batch || (!batch.isTransactional() && !first.batch.isTransactional());
     }

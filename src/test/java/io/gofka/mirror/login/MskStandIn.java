@@ -62,7 +62,7 @@ public final class MskStandIn implements AutoCloseable {
     this.brokerPort = brokerPort;
     server =
         tls.getServerSocketFactory().createServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    var unused = threads.submit(this::accept);
+    var _ = threads.submit(this::accept);
   }
 
   /** The broker behind a stand-in with these ports; not started. */
@@ -100,7 +100,7 @@ public final class MskStandIn implements AutoCloseable {
     while (true) {
       Socket client = server.accept();
       clients.add(client);
-      var unused = threads.submit(() -> serve(client));
+      var _ = threads.submit(() -> serve(client));
     }
   }
 

@@ -91,7 +91,7 @@ class KafkaValuesTest {
     Properties properties = new Properties();
     properties.load(new StringReader(file(lines)));
     KafkaConfig config = KafkaConfig.fromProps(properties, false);
-    var unused = new LogConfig(config.extractLogConfigMap());
+    var _ = new LogConfig(config.extractLogConfigMap());
     return config;
   }
 

@@ -191,6 +191,7 @@ class KafkaDefinitionsTest {
         + UpdateMode.valueOf(mode.replace('-', '_').toUpperCase(Locale.ROOT));
   }
 
+  @SuppressWarnings("ReferenceEquality") // The mark is a single object.
   private static String defaultText(ConfigDef.ConfigKey key) {
     if (key.defaultValue == ConfigDef.NO_DEFAULT_VALUE) {
       return null;

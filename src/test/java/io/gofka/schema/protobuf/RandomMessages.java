@@ -9,6 +9,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
+import com.google.protobuf.NullValue;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.Value;
 import com.google.protobuf.util.Durations;
@@ -45,7 +46,7 @@ record RandomMessages(Random random, List<Descriptor> packable, boolean anything
   private Message jsonValue(int depth) {
     FieldDescriptor kind = any(Value.getDescriptor().getFields());
     return switch (kind.getType()) {
-      case ENUM -> Value.newBuilder().setNullValueValue(0).build();
+      case ENUM -> Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build();
       case DOUBLE -> Value.newBuilder().setNumberValue(random.nextGaussian()).build();
       default ->
           DynamicMessage.newBuilder(Value.getDescriptor())

@@ -154,7 +154,7 @@ final class ModelCluster {
 
   private <Q, R> void command(Command<Q, R> command, Q request) {
     try {
-      var unused = run(decisions.steps(command, request));
+      var _ = run(decisions.steps(command, request));
     } catch (ApiException refused) {
       // Random commands may make no sense.
     }

@@ -262,7 +262,8 @@ class KafkaStreamsDifferentialTest {
       List<Event> next = new ArrayList<>(stream.stream().map(event -> event.in(IN)).toList());
       input.stream().filter(event -> twin.topics().contains(event.topic())).forEach(next::add);
       next.sort(
-          Comparator.comparing(event -> event.topic().startsWith(TABLE) ? 0 : event.timestampMs()));
+          Comparator.comparingLong(
+              event -> event.topic().startsWith(TABLE) ? 0 : event.timestampMs()));
       stream = theirs(twin, next);
     }
     return stream;

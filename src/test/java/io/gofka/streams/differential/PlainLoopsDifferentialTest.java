@@ -74,7 +74,7 @@ class PlainLoopsDifferentialTest {
           long timeMs = 0;
           for (Event event : Event.closed(input, List.of(IN))) {
             timeMs = Math.max(timeMs, event.timestampMs() - graceMs);
-            held.sort(Comparator.comparing(Event::timestampMs).thenComparing(Event::key));
+            held.sort(Comparator.comparingLong(Event::timestampMs).thenComparing(Event::key));
             while (!held.isEmpty() && held.get(0).timestampMs() < timeMs) {
               output.add(held.remove(0));
             }
@@ -149,7 +149,7 @@ class PlainLoopsDifferentialTest {
     private void set(String key, String name, long atMs) {
       timers.add(new Event(OUT, key, name, atMs));
       timers.sort(
-          Comparator.comparing(Event::timestampMs)
+          Comparator.comparingLong(Event::timestampMs)
               .thenComparing(Event::key)
               .thenComparing(Event::value));
     }
@@ -216,7 +216,7 @@ class PlainLoopsDifferentialTest {
                                               Values.key(e.value()),
                                               e.value(),
                                               e.timestampMs()))
-                                  .sorted(Comparator.comparing(Event::timestampMs))
+                                  .sorted(Comparator.comparingLong(Event::timestampMs))
                                   .toList(),
                               0),
                   Comparison.SEQUENCE_PER_KEY)
@@ -279,7 +279,7 @@ class PlainLoopsDifferentialTest {
                           .run(
                               input.stream()
                                   .sorted(
-                                      Comparator.comparing(Event::timestampMs)
+                                      Comparator.comparingLong(Event::timestampMs)
                                           .thenComparing(Event::key))
                                   .flatMap(
                                       e ->

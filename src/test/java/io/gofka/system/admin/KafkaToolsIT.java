@@ -3,7 +3,6 @@ package io.gofka.system.admin;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.LIMIT_MS;
 import static io.gofka.system.KafkaClients.fresh;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -72,7 +71,7 @@ class KafkaToolsIT {
 
   private static TopicPartition topicWith(int records) throws Exception {
     var partition = new TopicPartition(fresh("tool"), 0);
-    KafkaClients.send(FIXTURE.bootstrap(), partition, values("v", records));
+    KafkaClients.send(FIXTURE.bootstrap(), partition, KafkaClients.values("v", records));
     return partition;
   }
 
@@ -136,7 +135,7 @@ class KafkaToolsIT {
   @Test
   void consoleProducerAndConsumerCarryLines() throws Exception {
     String topic = fresh("console");
-    List<String> lines = values("typed line ", 200);
+    List<String> lines = KafkaClients.values("typed line ", 200);
     toolReading(
         file(String.join("\n", lines) + "\n"),
         "org.apache.kafka.tools.ConsoleProducer",
@@ -441,7 +440,7 @@ class KafkaToolsIT {
     for (String codec : KafkaClients.CODECS) {
       try (var producer =
           KafkaClients.producer(FIXTURE.bootstrap(), Map.of("compression.type", codec))) {
-        KafkaClients.send(producer, partition, values(codec + " ", 10));
+        KafkaClients.send(producer, partition, KafkaClients.values(codec + " ", 10));
       }
     }
     Path segment = segmentOf(partition);
@@ -461,7 +460,7 @@ class KafkaToolsIT {
     int records = 0;
     for (String codec : KafkaClients.CODECS) {
       assertMatches("compresscodec: " + codec + " crc: \\d+ isvalid: true", out);
-      for (String value : values(codec + " ", 10)) {
+      for (String value : KafkaClients.values(codec + " ", 10)) {
         assertMatches("\\| offset: " + records++ + " .* payload: " + value + "\n", out);
       }
     }

@@ -2,7 +2,6 @@ package io.gofka.system.backup;
 
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -97,7 +96,7 @@ class BackupIT {
 
     List<String> acknowledged = new ArrayList<>();
     for (var producer : producers) {
-      for (String value : values("from " + acknowledged.size() + ": ", 20)) {
+      for (String value : KafkaClients.values("from " + acknowledged.size() + ": ", 20)) {
         send(producer, ORDERS, List.of(value));
         acknowledged.add(value);
       }

@@ -215,7 +215,7 @@ final class DamagedCluster implements AutoCloseable {
     try (var producer = KafkaClients.producer(bootstrap(), Map.of())) {
       for (TopicPartition to : partitions) {
         for (String value : List.of("first of " + to, "second of " + to)) {
-          var unused = producer.send(new ProducerRecord<>(to.topic(), to.partition(), null, value));
+          var _ = producer.send(new ProducerRecord<>(to.topic(), to.partition(), null, value));
         }
       }
     }
@@ -224,7 +224,7 @@ final class DamagedCluster implements AutoCloseable {
       var producer = KafkaClients.producer(bootstrap(), settings);
       producer.initTransactions();
       producer.beginTransaction();
-      var unused = producer.send(new ProducerRecord<>("pending", id));
+      var _ = producer.send(new ProducerRecord<>("pending", id));
       producer.flush();
       producer.close(Duration.ZERO); // Leaves the transaction open.
     }

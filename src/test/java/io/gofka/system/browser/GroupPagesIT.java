@@ -114,7 +114,7 @@ class GroupPagesIT {
         var producer = KafkaClients.producer(NODE.bootstrap(), Map.of("linger.ms", "100"))) {
       queue.set("gofka.share.key.order", "true").set("share.record.lock.duration.ms", "60000");
       for (int i = 0; i < 31_000; i++) {
-        var unused = producer.send(new ProducerRecord<>(queue.name, "customer-7", "a job"));
+        var _ = producer.send(new ProducerRecord<>(queue.name, "customer-7", "a job"));
       }
       producer.flush();
       queue.set("gofka.share.retry.backoff.ms", "900000");

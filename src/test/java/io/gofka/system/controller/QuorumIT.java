@@ -93,6 +93,7 @@ class QuorumIT {
                 == count);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   @Test
   void threeControllersSurviveTheKillOfTheLeaderAndTheLossOfTheMajority() throws Exception {
     cluster = Cluster.combined(3, SETTINGS);

@@ -128,7 +128,7 @@ class RecoveryIT {
         producerId = highestProducerId(admin, LATER);
         // The results are the same if this transaction expires before the disaster.
         var abandoned = begin("abandoned", Duration.ofSeconds(10));
-        var unused = abandoned.send(new ProducerRecord<>("orders", 0, null, "abandoned"));
+        var _ = abandoned.send(new ProducerRecord<>("orders", 0, null, "abandoned"));
         abandoned.flush();
         abandoned.close(Duration.ZERO);
       }
@@ -465,7 +465,7 @@ class RecoveryIT {
       producer.initTransactions();
       producer.beginTransaction();
       for (String value : nextValues(partition)) {
-        var unused =
+        var _ =
             producer.send(
                 new ProducerRecord<>(partition.topic(), partition.partition(), null, value));
       }

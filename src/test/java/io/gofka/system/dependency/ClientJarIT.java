@@ -144,7 +144,7 @@ class ClientJarIT {
     return types;
   }
 
-  /** JDK 24 and later would print a warning. */
+  /** The JVM would print a warning. */
   @Test
   void bundledLz4TriesNeitherNativeCodeNorUnsafe() {
     String jars = path(libraries(OF_MUTINY, VERTX_5));

@@ -106,7 +106,7 @@ final class FetchRequests {
   void closeSession() {
     open.ifPresent(
         it -> {
-          var unused =
+          var _ =
               it.connection()
                   .send(
                       new FetchRequestData().setSessionId(it.id()), it.version(), ApiMessage.class)

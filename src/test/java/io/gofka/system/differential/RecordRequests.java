@@ -212,7 +212,7 @@ final class RecordRequests implements Requests {
   private void produceWithoutAnswer() {
     List<Part> parts = only(topics.existing());
     int node = topics.nodeFor(parts);
-    var unused =
+    var _ =
         session
             .connection(node)
             .send(

@@ -242,7 +242,7 @@ final class Session implements AutoCloseable {
     }
 
     void compare(ApiMessage request, int version) {
-      var unused = send(request, version, ApiMessage.class).get();
+      var _ = send(request, version, ApiMessage.class).get();
     }
 
     private Object receive(RequestHeader header) {

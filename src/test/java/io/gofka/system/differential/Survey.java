@@ -66,7 +66,7 @@ final class Survey {
   }
 
   private void note(Shape shape, String kind, String example) {
-    kindsByShape.computeIfAbsent(shape, unused -> new HashSet<>()).add(kind);
+    kindsByShape.computeIfAbsent(shape, _ -> new HashSet<>()).add(kind);
     if (counts.merge(kind, 1, Integer::sum) == 1) {
       System.out.println("New difference: " + example);
     }

@@ -5,7 +5,6 @@ import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.read;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -255,25 +254,25 @@ class GroupIT {
   @Test
   void groupGoesOnWhereItHadCommitted() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("resume"));
-    send(bootstrap, partition, values("v", 100));
+    send(bootstrap, partition, KafkaClients.values("v", 100));
     String group = fresh("resume");
     try (var member = member(group, EAGER, "max.poll.records", "30")) {
       member.subscribe(List.of(partition.topic()));
-      assertEquals(values("v", 30), valuesOf(read(member, 30)));
+      assertEquals(KafkaClients.values("v", 30), valuesOf(read(member, 30)));
       member.commitSync();
     }
     try (var member = member(group, COOPERATIVE + "," + EAGER)) {
       member.subscribe(List.of(partition.topic()));
       var records = read(member, 70);
       assertEquals(30, records.get(0).offset());
-      assertEquals(values("v", 100).subList(30, 100), valuesOf(records));
+      assertEquals(KafkaClients.values("v", 100).subList(30, 100), valuesOf(records));
     }
   }
 
   @Test
   void automaticCommitsArriveToo() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("auto"));
-    send(bootstrap, partition, values("v", 10));
+    send(bootstrap, partition, KafkaClients.values("v", 10));
     String group = fresh("auto");
     try (var member =
         member(group, EAGER, "enable.auto.commit", "true", "auto.commit.interval.ms", "100")) {

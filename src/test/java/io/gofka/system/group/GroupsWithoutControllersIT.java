@@ -100,6 +100,7 @@ class GroupsWithoutControllersIT {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   @Test
   @InLongRuns
   void groupsGoOnOnceAMajorityThatStoodStillIsBack() throws Exception {

@@ -106,7 +106,7 @@ final class WatchedGroup implements AutoCloseable {
     for (int partition = 0; partition < partitions; partition++) {
       String value = "v" + sent.size();
       sent.add(value);
-      var unused = producer.send(new ProducerRecord<>(topic, partition, null, value));
+      var _ = producer.send(new ProducerRecord<>(topic, partition, null, value));
     }
     producer.flush();
   }

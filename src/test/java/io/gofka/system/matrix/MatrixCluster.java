@@ -190,7 +190,7 @@ final class MatrixCluster implements AutoCloseable {
     Await.until(
         "the member has its partitions",
         () -> {
-          var unused = member.poll(Duration.ofMillis(50));
+          var _ = member.poll(Duration.ofMillis(50));
           return !member.assignment().isEmpty();
         });
     memberIds.put(user, member.groupMetadata().memberId());

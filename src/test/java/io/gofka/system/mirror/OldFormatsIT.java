@@ -135,7 +135,7 @@ class OldFormatsIT {
     app.stream(Topic.ofStrings("upgraded")).to(Topic.ofStrings("copied"));
     List<String> values = records("upgraded").stream().map(Seen::value).toList();
     try (var kafka = Gofka.connect(source.bootstrap())) {
-      var unused = app.on(kafka).start();
+      var _ = app.on(kafka).start();
       Await.slowlyUntil(
           () -> "Streams has copied " + values,
           () ->

@@ -51,7 +51,7 @@ class PromotionFaultsIT {
       calls.onPrinted =
           () -> {
             if (!isSent.getAndSet(true)) {
-              var unused = forgotten.send(new ProducerRecord<>("orders", "late"));
+              var _ = forgotten.send(new ProducerRecord<>("orders", "late"));
               forgotten.flush();
             }
           };

@@ -99,8 +99,7 @@ class ReformingSourceIT {
             "replaced-0 was copied again from its start. The cluster has lost records that earlier points have."),
         warningsOfARound());
     for (String topic : TOPICS) {
-      var unused =
-          backup("restore", both.target, "--yes", "--topic=" + topic, "--as=restored-" + topic);
+      var _ = backup("restore", both.target, "--yes", "--topic=" + topic, "--as=restored-" + topic);
       assertEquals(
           source.read(topic, "read_committed"),
           both.target.read("restored-" + topic, "read_committed"));

@@ -192,7 +192,7 @@ public final class Side implements AutoCloseable {
             consumer.poll(Duration.ofMillis(20)).forEach(record -> records.add(Seen.of(record)));
             return false;
           });
-      records.sort(Comparator.comparing(Seen::partition).thenComparing(Seen::offset));
+      records.sort(Comparator.comparingInt(Seen::partition).thenComparingLong(Seen::offset));
       return records;
     }
   }

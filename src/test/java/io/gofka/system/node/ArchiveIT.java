@@ -112,7 +112,6 @@ class ArchiveIT {
   @InLongRuns
   @Test
   void nodesAndCommandsTakeTheirClassesFromArchivesThatANodeMakesInTheBackground() {
-    // With a space in the path of a jar, Java 17 doesn't archive its classes.
     Path plain = TestFolders.create("archive");
     out("cp -R bin gofka.jar " + plain);
     String gofka = " " + plain + "/bin/gofka ";

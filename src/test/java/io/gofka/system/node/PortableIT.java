@@ -45,6 +45,7 @@ class PortableIT {
   private final List<String> launcher = new ArrayList<>();
 
   /** For a JVM without a runner of tests. */
+  @SuppressWarnings("JUnitMethodInvoked") // It takes the place of the runner.
   public static void main(String[] args) throws Exception {
     var test = new PortableIT();
     test.unpack();

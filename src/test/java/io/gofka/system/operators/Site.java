@@ -259,6 +259,7 @@ final class Site implements AutoCloseable {
   }
 
   /** Whether each partition keeps its minimum of in-sync replicas while the node is down. */
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   boolean acceptsWritesWithout(TopicModel topic, Broker down) throws Exception {
     long minIsr = topic.settings().number("min.insync.replicas");
     return partitions(topic.name).stream()

@@ -48,7 +48,7 @@ public final class ForkedProcess implements AutoCloseable {
     this.err = err;
     RUNNING.add(process);
     ProcessLogs.onStarted(process, out, err);
-    var unused = process.onExit().thenRun(() -> RUNNING.remove(process));
+    var _ = process.onExit().thenRun(() -> RUNNING.remove(process));
   }
 
   /** Starts a program; standard output and error go to files of its own below the test's folder. */

@@ -7,7 +7,6 @@ import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -141,7 +140,7 @@ class ClientGroupsIT {
       send(
           bootstrap,
           new org.apache.kafka.common.TopicPartition(topic, i),
-          values("value", records));
+          KafkaClients.values("value", records));
     }
   }
 
@@ -323,7 +322,10 @@ class ClientGroupsIT {
     try (var next = member(latest())) {
       awaitPositions(positions(5, 5), next);
       grow(topic, 3);
-      send(bootstrap, new org.apache.kafka.common.TopicPartition(topic, 2), values("value", 5));
+      send(
+          bootstrap,
+          new org.apache.kafka.common.TopicPartition(topic, 2),
+          KafkaClients.values("value", 5));
       awaitPositions(positions(5, 5, 0), next);
     }
   }

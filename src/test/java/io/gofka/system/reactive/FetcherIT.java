@@ -2,7 +2,6 @@ package io.gofka.system.reactive;
 
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.connection.ClientLoop;
@@ -128,7 +127,7 @@ class FetcherIT {
     for (String codec : KafkaClients.CODECS) {
       try (var producer =
           KafkaClients.producer(FIXTURE.bootstrap(), Map.of("compression.type", codec))) {
-        List<String> values = values(codec + "-".repeat(100), 5_000);
+        List<String> values = KafkaClients.values(codec + "-".repeat(100), 5_000);
         KafkaClients.send(producer, partition, values);
         sent.addAll(values);
       }
@@ -189,7 +188,7 @@ class FetcherIT {
     try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of("batch.size", "1000"))) {
       for (int i = 0; i < 6; i++) {
         var partition = new org.apache.kafka.common.TopicPartition(topics.get(i % 2), i / 2);
-        List<String> values = values(partition + "-".repeat(50), 200);
+        List<String> values = KafkaClients.values(partition + "-".repeat(50), 200);
         KafkaClients.send(producer, partition, values);
         sent.put(ours(partition), values);
       }
@@ -201,7 +200,7 @@ class FetcherIT {
   @Test
   void placesAreFound() throws Exception {
     var partition = createTopic(admin, fresh("places"));
-    KafkaClients.send(FIXTURE.bootstrap(), partition, values("v", 100));
+    KafkaClients.send(FIXTURE.bootstrap(), partition, KafkaClients.values("v", 100));
     TopicPartition ours = ours(partition);
     OffsetLookup lookup = new OffsetLookup(cluster, true);
     assertEquals(0, find(lookup, ours, new Place.Earliest()));

@@ -8,7 +8,6 @@ import static io.gofka.client.Position.offset;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,17 +101,20 @@ class ReadIT {
   @Test
   void rangeEndsByItself() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("range"));
-    KafkaClients.send(FIXTURE.bootstrap(), partition, values("v", 1_000));
+    KafkaClients.send(FIXTURE.bootstrap(), partition, KafkaClients.values("v", 1_000));
     Topic<String, String> topic = topic(partition);
-    assertEquals(values("v", 1_000), valuesOf(kafka.read(topic, earliest(), latest())));
     assertEquals(
-        values("v", 1_000).subList(17, 23), valuesOf(kafka.read(topic, offset(17), offset(23))));
+        KafkaClients.values("v", 1_000), valuesOf(kafka.read(topic, earliest(), latest())));
+    assertEquals(
+        KafkaClients.values("v", 1_000).subList(17, 23),
+        valuesOf(kafka.read(topic, offset(17), offset(23))));
     assertEquals(List.of("v42"), valuesOf(kafka.read(topic, 0, offset(42), offset(43))));
     assertEquals(List.of(), valuesOf(kafka.read(topic, latest(), latest())));
     assertEquals(List.of(), valuesOf(kafka.read(topic, offset(5), offset(5))));
     assertEquals(List.of(), valuesOf(kafka.read(topic, offset(7), offset(5))));
     assertEquals(
-        values("v", 1_000), valuesOf(kafka.read(topic, ago(Duration.ofHours(1)), offset(5_000))));
+        KafkaClients.values("v", 1_000),
+        valuesOf(kafka.read(topic, ago(Duration.ofHours(1)), offset(5_000))));
   }
 
   @Test
@@ -142,7 +144,9 @@ class ReadIT {
     TopicPartition first = createTopic(admin, fresh("mixed"), 4, Map.of());
     for (int i = 0; i < 4; i++) {
       KafkaClients.send(
-          FIXTURE.bootstrap(), new TopicPartition(first.topic(), i), values(i + "-", 2_000));
+          FIXTURE.bootstrap(),
+          new TopicPartition(first.topic(), i),
+          KafkaClients.values(i + "-", 2_000));
     }
     List<KafkaRecord<String, String>> read =
         kafka.read(topic(first), earliest(), latest()).collect().asList().await().atMost(LIMIT);
@@ -150,7 +154,7 @@ class ReadIT {
     for (int i = 0; i < 4; i++) {
       int partition = i;
       assertEquals(
-          values(i + "-", 2_000),
+          KafkaClients.values(i + "-", 2_000),
           read.stream()
               .filter(one -> one.partition() == partition)
               .map(KafkaRecord::value)
@@ -164,7 +168,7 @@ class ReadIT {
   @Test
   void newRecordsArriveWithoutAnEnd() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("tail"));
-    KafkaClients.send(FIXTURE.bootstrap(), partition, values("old", 10));
+    KafkaClients.send(FIXTURE.bootstrap(), partition, KafkaClients.values("old", 10));
     var read =
         kafka
             .read(topic(partition), at(java.time.Instant.EPOCH))
@@ -174,9 +178,9 @@ class ReadIT {
             .collect()
             .asList()
             .subscribeAsCompletionStage();
-    KafkaClients.send(FIXTURE.bootstrap(), partition, values("new", 10));
-    List<String> all = new ArrayList<>(values("old", 10));
-    all.addAll(values("new", 10));
+    KafkaClients.send(FIXTURE.bootstrap(), partition, KafkaClients.values("new", 10));
+    List<String> all = new ArrayList<>(KafkaClients.values("old", 10));
+    all.addAll(KafkaClients.values("new", 10));
     assertEquals(all, read.get(LIMIT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS));
   }
 
@@ -190,7 +194,7 @@ class ReadIT {
       producer.initTransactions();
       for (int i = 0; i < 20; i++) {
         producer.beginTransaction();
-        List<String> values = values(i + "-", 100);
+        List<String> values = KafkaClients.values(i + "-", 100);
         KafkaClients.send(producer, partition, values);
         if (i % 3 == 0) {
           producer.abortTransaction();
@@ -202,16 +206,16 @@ class ReadIT {
       awaitCommitted(topic, committed);
       // The last offsets are those of an abort marker, or of an open transaction.
       producer.beginTransaction();
-      KafkaClients.send(producer, partition, values("aborted", 10));
+      KafkaClients.send(producer, partition, KafkaClients.values("aborted", 10));
       producer.abortTransaction();
       assertEquals(committed, valuesOf(kafka.read(topic, earliest(), latest())));
       producer.beginTransaction();
-      KafkaClients.send(producer, partition, values("open", 10));
+      KafkaClients.send(producer, partition, KafkaClients.values("open", 10));
       assertEquals(committed, valuesOf(kafka.read(topic, earliest(), latest())));
       assertEquals(committed, valuesOf(kafka.read(topic, earliest(), offset(1_000_000))));
       producer.commitTransaction();
     }
-    committed.addAll(values("open", 10));
+    committed.addAll(KafkaClients.values("open", 10));
     awaitCommitted(topic, committed);
   }
 
@@ -261,7 +265,7 @@ class ReadIT {
     List<String> sent = new ArrayList<>();
     Path file = TestFolders.create("kcat").resolve("lines");
     for (String codec : KafkaClients.CODECS) {
-      List<String> values = values(codec + "-", 1_000);
+      List<String> values = KafkaClients.values(codec + "-", 1_000);
       Files.write(file, values);
       Kcat.run(
           FIXTURE.bootstrap(), file, "-P", "-t", partition.topic(), "-z", codec, "-H", "by=kcat");

@@ -6,7 +6,6 @@ import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.producer;
 import static io.gofka.system.KafkaClients.read;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -57,7 +56,7 @@ class ConsumerIT {
 
   private static TopicPartition topicWith(int count) throws Exception {
     TopicPartition partition = createTopic(admin, fresh("topic"));
-    send(bootstrap, partition, values("v", count));
+    send(bootstrap, partition, KafkaClients.values("v", count));
     return partition;
   }
 
@@ -120,7 +119,7 @@ class ConsumerIT {
     try (var consumer = consumer(bootstrap, Map.of("auto.offset.reset", "earliest"))) {
       consumer.assign(List.of(partition));
       consumer.seek(partition, 1_000_000);
-      assertEquals(values("v", 5), valuesOf(read(consumer, 5)));
+      assertEquals(KafkaClients.values("v", 5), valuesOf(read(consumer, 5)));
     }
     try (var consumer = consumer(bootstrap, Map.of("auto.offset.reset", "none"))) {
       consumer.assign(List.of(partition));
@@ -188,7 +187,7 @@ class ConsumerIT {
     try (var consumer = consumer(bootstrap, Map.of());
         var producer = producer(bootstrap, Map.of())) {
       consumer.assign(
-          values("", 60).stream()
+          KafkaClients.values("", 60).stream()
               .map(p -> new TopicPartition(topic, Integer.parseInt(p)))
               .toList());
       for (int round = 0; round < 5; round++) {
@@ -227,7 +226,7 @@ class ConsumerIT {
     TopicPartition partition = topicWith(100);
     try (var consumer = consumer(bootstrap, Map.of("isolation.level", isolation))) {
       consumer.assign(List.of(partition));
-      assertEquals(values("v", 100), valuesOf(read(consumer, 100)));
+      assertEquals(KafkaClients.values("v", 100), valuesOf(read(consumer, 100)));
       assertEquals(100L, consumer.endOffsets(List.of(partition)).get(partition));
     }
   }

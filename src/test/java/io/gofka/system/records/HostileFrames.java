@@ -110,35 +110,29 @@ final class HostileFrames {
   byte[] next() {
     byte[] frame =
         random.nextInt(30) == 0 ? ownRequest() : request(apis.get(random.nextInt(apis.size())));
-    switch (random.nextInt(8)) {
-      case 0, 1 -> {
-        return sized(frame, frame.length); // As the schema wants it, only its content is odd.
-      }
-      case 2 -> {
-        return sized(frame, random.nextInt(frame.length + 1)); // Truncated, the size true.
-      }
+    return switch (random.nextInt(8)) {
+      case 0, 1 -> // As the schema wants it, only its content is odd.
+          sized(frame, frame.length);
+      case 2 -> // Truncated, the size true.
+          sized(frame, random.nextInt(frame.length + 1));
       case 3 -> {
         for (int i = random.nextInt(4); i >= 0; i--) {
           frame[random.nextInt(frame.length)] ^= (byte) (1 << random.nextInt(8));
         }
-        return sized(frame, frame.length);
+        yield sized(frame, frame.length);
       }
-      case 4 -> {
-        return sized(wrongLength(frame), frame.length);
-      }
-      case 5 -> {
-        return sized(floodOfTags(frame), -1);
-      }
+      case 4 -> sized(wrongLength(frame), frame.length);
+      case 5 -> sized(floodOfTags(frame), -1);
       case 6 -> {
         frame[3] = (byte) random.nextInt(20); // The version, and with it perhaps the header's.
-        return sized(frame, frame.length);
+        yield sized(frame, frame.length);
       }
       default -> {
         byte[] noise = new byte[random.nextInt(200)];
         random.nextBytes(noise);
-        return sized(noise, noise.length);
+        yield sized(noise, noise.length);
       }
-    }
+    };
   }
 
   /** Kafka has no schemas for Gofka's own keys. None names a source, which would be contacted. */

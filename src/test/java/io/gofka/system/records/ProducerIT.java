@@ -9,7 +9,6 @@ import static io.gofka.system.KafkaClients.producer;
 import static io.gofka.system.KafkaClients.read;
 import static io.gofka.system.KafkaClients.readAll;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -74,7 +73,7 @@ class ProducerIT {
   @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
   void everyCodecComesBackAsItWasSent(String codec) throws Exception {
     TopicPartition partition = createTopic(admin, fresh("codec-" + codec));
-    List<String> sent = values("a value worth compressing, number ", 5_000);
+    List<String> sent = KafkaClients.values("a value worth compressing, number ", 5_000);
 
     try (var producer = producer(bootstrap, Map.of("compression.type", codec))) {
       send(producer, partition, sent);
@@ -92,7 +91,7 @@ class ProducerIT {
   void topicsOwnCompressionTypeDoesNotChangeWhatConsumersSee(String topicCodec) throws Exception {
     TopicPartition partition =
         createTopic(admin, fresh("recode"), 1, Map.of("compression.type", topicCodec));
-    List<String> sent = values("recoded ", 500);
+    List<String> sent = KafkaClients.values("recoded ", 500);
 
     try (var producer = producer(bootstrap, Map.of("compression.type", "lz4"))) {
       send(producer, partition, sent);
@@ -126,7 +125,7 @@ class ProducerIT {
   @Test
   void recordsSentWithoutAcknowledgementArriveInOrder() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("acks-0"));
-    List<String> sent = values("fire and forget ", 2_000);
+    List<String> sent = KafkaClients.values("fire and forget ", 2_000);
 
     try (var producer = producer(bootstrap, Map.of("acks", "0", "enable.idempotence", "false"))) {
       send(producer, partition, sent);
@@ -168,7 +167,7 @@ class ProducerIT {
   void batchTooLargeForTheTopicIsSplitByTheProducerAndArrivesWhole() throws Exception {
     TopicPartition partition =
         createTopic(admin, fresh("split"), 1, Map.of("max.message.bytes", "20000"));
-    List<String> sent = values("x".repeat(1_000), 200);
+    List<String> sent = KafkaClients.values("x".repeat(1_000), 200);
 
     try (var producer = producer(bootstrap, Map.of("batch.size", "120000", "linger.ms", "50"))) {
       send(producer, partition, sent);

@@ -5,7 +5,6 @@ import static io.gofka.system.KafkaClients.failureOf;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.send;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -102,14 +101,14 @@ class RecordsAdminIT {
   @Test
   void deletedRecordsAreGoneAndTheLogStartsBehindThem() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("delete"));
-    send(bootstrap, partition, values("v", 100));
+    send(bootstrap, partition, KafkaClients.values("v", 100));
 
     var deleted = admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(40)));
     assertEquals(40, get(deleted.lowWatermarks().get(partition)).lowWatermark());
 
     assertEquals(40, offset(partition, OffsetSpec.earliest()).offset());
     var records = KafkaClients.readAll(bootstrap, partition, 60);
-    assertEquals(values("v", 100).subList(40, 100), valuesOf(records));
+    assertEquals(KafkaClients.values("v", 100).subList(40, 100), valuesOf(records));
     // -1 means everything there is; a smaller offset than the start changes nothing.
     get(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(-1))).all());
     assertEquals(100, offset(partition, OffsetSpec.earliest()).offset());

@@ -263,6 +263,7 @@ final class Nemesis implements AutoCloseable {
         .anyMatch(partition -> partition.leader() != null && partition.leader().id() == node);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   private String bootstrapWithout(int node) {
     var others = new ArrayList<String>();
     for (Broker broker : cluster.nodes()) {

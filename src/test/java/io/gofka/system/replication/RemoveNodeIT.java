@@ -162,7 +162,7 @@ class RemoveNodeIT {
       }
       JsonObject second = new JsonObject(gofka(0, "cluster remove " + running + " --yes --json"));
       assertTrue(second.getBoolean("removed"), second::encodePrettily);
-      members.remove(running);
+      members.remove(/* element */ running);
       awaitMembers(members, members);
       Await.until(
           "the node says that it is removed",
@@ -180,7 +180,7 @@ class RemoveNodeIT {
       get(admin.deleteTopics(List.of("lone")).all());
       awaitPreview(dead, "To remove node");
       assertHas("Node " + dead + " is removed.", gofka(0, "cluster remove " + dead + " --yes"));
-      members.remove(dead);
+      members.remove(/* element */ dead);
       awaitMembers(members, members);
       assertHas("is not in the cluster", gofka(1, "cluster remove " + running + " --yes"));
       assertHas("replication factor 3", gofka(1, "cluster remove " + members.get(0) + " --yes"));

@@ -86,6 +86,7 @@ class SchemaClientsIT {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   @Test
   void clientsEvolveSchemasAndReadEachOtherAlthoughTheWriterIsKilled() throws Exception {
     try (var cluster = Cluster.combined(3, BrokerSettings.ofCluster("schema-clients", "250m"))) {
@@ -126,6 +127,7 @@ class SchemaClientsIT {
   }
 
   /** Returns how many rounds each client has made. */
+  @SuppressWarnings("ReferenceEquality") // Each node is one object.
   private Map<String, Integer> writeAndKill(Cluster cluster, Broker writer, Broker other)
       throws IOException {
     Path stop = folder.resolve("stop");
@@ -190,7 +192,7 @@ class SchemaClientsIT {
       assertEquals(
           orders,
           SchemaClients.linesOf(python).stream()
-              .sorted(Comparator.comparing(line -> TOPICS.indexOf(line.split(" ")[0])))
+              .sorted(Comparator.comparingInt(line -> TOPICS.indexOf(line.split(" ")[0])))
               .toList());
     }
   }

@@ -172,7 +172,7 @@ class DeviceLoginIT {
     Path lock = tokenFile().resolveSibling("prod.tokens.lock").toRealPath();
     List<ForkedProcess> waiting;
     try (FileChannel channel = FileChannel.open(lock, WRITE)) {
-      var unused = channel.lock();
+      var _ = channel.lock();
       waiting = Stream.generate(() -> start("topics --names --timeout 3600")).limit(3).toList();
       for (ForkedProcess command : waiting) {
         Await.until(command::err, () -> hasOpen(command, lock));

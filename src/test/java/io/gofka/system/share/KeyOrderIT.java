@@ -71,9 +71,8 @@ class KeyOrderIT {
   }
 
   @AfterEach
-  @SuppressWarnings("try") // The cluster is only closed.
   void stop() {
-    try (Cluster unused = cluster) {
+    try (Cluster _ = cluster) {
       workers.forEach(ShareWorker::close);
       if (queue != null) {
         queue.close();

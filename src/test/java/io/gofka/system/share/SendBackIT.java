@@ -66,7 +66,7 @@ class SendBackIT {
       for (String value : values) {
         var letter = new ProducerRecord<String, String>("dead", value);
         letter.headers().add("__dlq.errors.topic", KafkaClients.bytes("jobs"));
-        var unused = producer.send(letter);
+        var _ = producer.send(letter);
       }
       producer.flush();
       LongSupplier arrived = () -> consumer.endOffsets(List.of(jobs)).get(jobs);

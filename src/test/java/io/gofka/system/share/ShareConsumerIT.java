@@ -1,7 +1,6 @@
 package io.gofka.system.share;
 
 import static io.gofka.system.KafkaClients.get;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static io.gofka.system.ShareQueue.EXPLICIT;
 import static io.gofka.system.ShareQueue.POLL;
@@ -167,9 +166,9 @@ class ShareConsumerIT {
     queue.create(Map.of());
     var settings = Map.of("compression.type", codec, "linger.ms", "10000");
     try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), settings)) {
-      KafkaClients.send(producer, queue.partition(), values("v", 100));
+      KafkaClients.send(producer, queue.partition(), KafkaClients.values("v", 100));
     }
-    assertEquals(values("v", 100), valuesOf(accept(queue.member(atMost(30)), 100)));
+    assertEquals(KafkaClients.values("v", 100), valuesOf(accept(queue.member(atMost(30)), 100)));
     queue.awaitStartOffset(100);
   }
 

@@ -2,7 +2,6 @@ package io.gofka.system.share;
 
 import static io.gofka.system.KafkaClients.failureOf;
 import static io.gofka.system.KafkaClients.get;
-import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.ShareQueue.EXPLICIT;
 import static io.gofka.system.ShareQueue.accept;
 import static io.gofka.system.ShareQueue.deliveries;
@@ -61,7 +60,7 @@ class ShareOffsetsIT {
     get(queue.admin.createTopics(List.of(new NewTopic(queue.name, replicas))).all());
     queue.set("share.auto.offset.reset", "earliest");
     for (int index = 0; index < NODES; index++) {
-      KafkaClients.send(bootstrap, partition(index), values("p" + index + "-", 3));
+      KafkaClients.send(bootstrap, partition(index), KafkaClients.values("p" + index + "-", 3));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.gofka.system.share;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,7 +88,7 @@ class ShareToolsIT {
   void performanceTestConsumesAllRecords() throws Exception {
     int records = 20_000;
     queue.create(Map.of());
-    KafkaClients.send(FIXTURE.bootstrap(), queue.partition(), values("v", records));
+    KafkaClients.send(FIXTURE.bootstrap(), queue.partition(), KafkaClients.values("v", records));
 
     String args = "--topic NAME --group NAME --threads 2 --timeout 50000 --num-records " + records;
     assertHasLine(".*, " + records + ", \\d+", tool("ShareConsumerPerformance", args));

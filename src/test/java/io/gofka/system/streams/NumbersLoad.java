@@ -99,8 +99,7 @@ final class NumbersLoad implements AutoCloseable {
   }
 
   private void send(ProducerRecord<String, String> record) {
-    var unused =
-        producer.send(record, (stored, failure) -> sendFailure.compareAndSet(null, failure));
+    var _ = producer.send(record, (stored, failure) -> sendFailure.compareAndSet(null, failure));
   }
 
   private String rateOf(long key) {

@@ -1,6 +1,5 @@
 package io.gofka.system.tiered;
 
-import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.Test;
 @InLongRuns
 class TieredRestoreIT {
   private static final BrokerSettings SETTINGS = BrokerSettings.named("tiered-restore");
-  private static final List<String> RECORDS = values("click ", 300);
+  private static final List<String> RECORDS = KafkaClients.values("click ", 300);
 
   private S3Server server;
   private Broker node;
@@ -158,8 +157,8 @@ class TieredRestoreIT {
     gofka(0, "configs set topic clicks gofka.remote.upload.ms=1h");
     TopicPartition first = new TopicPartition("clicks", 0);
     TopicPartition second = new TopicPartition("clicks", 1);
-    KafkaClients.send(node.bootstrap(), first, values("lost", 7));
-    KafkaClients.send(node.bootstrap(), second, values("lost", 5));
+    KafkaClients.send(node.bootstrap(), first, KafkaClients.values("lost", 7));
+    KafkaClients.send(node.bootstrap(), second, KafkaClients.values("lost", 5));
     try (Admin admin = KafkaClients.admin(node.bootstrap())) {
       KafkaClients.get(
           admin

@@ -86,7 +86,7 @@ class ConnectorSecretsTest {
   }
 
   /** Each part of a secret is {@code s3}. */
-  private record Syntax(String start, String separator, String end, List<String> pairs) {}
+  record Syntax(String start, String separator, String end, List<String> pairs) {}
 
   private static List<Syntax> syntaxes() {
     List<String> anywhere =

@@ -29,6 +29,7 @@ class CsvBudgetTest {
     return work.allocatedBytes() / ROWS;
   }
 
+  @SuppressWarnings("DistinctVarargsChecker") // Each call measures anew.
   @Test
   void plainRowIsCopiedOnlyAFewTimes() throws IOException {
     long bytes = Math.min(bytesPerRow(), bytesPerRow());

@@ -187,7 +187,7 @@ class DeadLettersTest {
   @Test
   void batchThatTheLeaderMayHaveForgottenIsSentOnlyOnRequest() {
     var letters = write("a", "b");
-    var unused = claim(letters.subList(0, 1), Duration.ofHours(13));
+    var _ = claim(letters.subList(0, 1), Duration.ofHours(13));
     assertEquals("1 skipped, 1 sent", send(letters, Repeat.NONE));
     assertEquals("1 sent, 1 skipped", send(letters, Repeat.UNKNOWN));
     assertEquals(List.of("b", "a"), valuesIn(jobs));
@@ -204,7 +204,7 @@ class DeadLettersTest {
   @Test
   void refusalOfOneSenderDoesNotFreeTheBatchOfAnother() {
     var letters = write("a", "b".repeat(2_000));
-    var unused = claim(letters, Duration.ZERO);
+    var _ = claim(letters, Duration.ZERO);
     assertEquals("2 unknown", send(letters, Repeat.NONE));
     assertEquals("2 unknown", send(letters, Repeat.NONE));
     assertEquals(List.of(), valuesIn(jobs));

@@ -156,7 +156,7 @@ final class AcquireShell {
     if (group.rules().keyOrder()) {
       partitions.forEach(one -> waitAtMost(Math.min(MAX_WAIT_MS, one.maxWaitMs(memberId()))));
     }
-    var unused = acknowledgements.commit(); // They don't wait for records; write() looks at them.
+    var _ = acknowledgements.commit(); // They don't wait for records; write() looks at them.
     partitions.forEach(SharePartitionShell::offerIfReady);
   }
 

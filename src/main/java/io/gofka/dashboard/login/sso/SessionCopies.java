@@ -141,7 +141,7 @@ final class SessionCopies {
       return Optional.empty();
     }
     if (clock.nowMs() - copy.confirmedMs >= ASK_INTERVAL_MS) {
-      var unused = ask(copy.owner, key);
+      var _ = ask(copy.owner, key);
     }
     return sessions
         .use(key, clock.nowMs())
@@ -170,7 +170,7 @@ final class SessionCopies {
     ends.values().removeIf(end -> nowMs - end.begunMs >= Sessions.LIFETIME_MS);
     for (End end : List.copyOf(ends.values())) {
       if (nowMs >= end.retryAtMs) {
-        var unused = tellOwner(end);
+        var _ = tellOwner(end);
       }
     }
   }

@@ -121,7 +121,7 @@ public final class SingleSignOnShell {
 
   /** Otherwise a page that is open with the earlier session would outlast the next logout. */
   private void endReplaced(SessionCookie earlier) {
-    var unused = end(earlier, Ending.NEW_LOGIN);
+    var _ = end(earlier, Ending.NEW_LOGIN);
   }
 
   private Future<Grant> redeem(HttpServerRequest request, LoginAttempt attempt) {

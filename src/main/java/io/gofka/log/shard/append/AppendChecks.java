@@ -355,7 +355,7 @@ final class AppendChecks {
       queued.onContentVerdict(verdict.join());
     } else {
       // The verdict may come on any thread.
-      var unused =
+      var _ =
           verdict.thenAccept(
               late ->
                   loop.soon(

@@ -135,11 +135,11 @@ public final class ShardVerifications {
 
   private Verification begin(Key key, short epoch, int leaderEpoch, boolean inherited) {
     Verification verification = new Verification(key, epoch, leaderEpoch);
-    verifications.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(verification);
+    verifications.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(verification);
     unasked
         .computeIfAbsent(
             new Question(new ProducerIdAndEpoch(key.producerId, epoch), inherited),
-            unused -> new ArrayList<>())
+            _ -> new ArrayList<>())
         .add(verification);
     return verification;
   }

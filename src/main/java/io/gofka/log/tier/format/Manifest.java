@@ -80,7 +80,7 @@ public record Manifest(
 
   /** Index of the first piece that passes a test which all later ones pass, too. */
   private int first(Predicate<Piece> test) {
-    Comparator<Piece> neverEqual = (piece, unused) -> test.test(piece) ? 1 : -1;
+    Comparator<Piece> neverEqual = (piece, _) -> test.test(piece) ? 1 : -1;
     return -Collections.binarySearch(pieces, null, neverEqual) - 1;
   }
 

@@ -337,7 +337,7 @@ public final class FormationVerticle extends BusVerticle {
                 cause ->
                     LOG.error(
                         "{} can't be written to {}", REPLACED_FILE, disk.description(), cause));
-    var unused = standAside(new ApiException(ErrorCode.INCONSISTENT_CLUSTER_ID, why));
+    var _ = standAside(new ApiException(ErrorCode.INCONSISTENT_CLUSTER_ID, why));
   }
 
   /** Leaves the cluster and stops the node. */

@@ -36,7 +36,7 @@ final class ListenerVariable {
         rest.replaceFirst("(?<=^sasl)\\.(?=plaintext\\.|ssl\\.(?!" + SSL_WORDS + "))", "_");
     return NodeConfigReader.KAFKA
         + listeners.stream()
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .filter(listener -> dotted(rest).startsWith(dotted(listener) + "."))
             .map(it -> GivenSettings.ofListener(it, rest.substring(it.length() + 1)))
             .filter(name -> BrokerConfigs.KEYS.find(name).isPresent())

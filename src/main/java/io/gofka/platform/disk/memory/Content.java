@@ -175,6 +175,7 @@ final class Content implements Entry {
   }
 
   /** A piece for writing from {@code from} on: a copy if a power failure would need the old one. */
+  @SuppressWarnings("ReferenceEquality") // A shared array is copied before a write.
   private byte[] own(byte[][] pieces, int piece, int from) {
     Bytes kept = synced;
     if (piece < kept.pieces.length

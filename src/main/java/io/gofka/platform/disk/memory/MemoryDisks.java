@@ -175,6 +175,7 @@ public final class MemoryDisks implements Disks {
   }
 
   /** A file or folder gets another name; a file that has it is replaced. */
+  @SuppressWarnings("ReferenceEquality") // A rename may put an entry in its own place.
   synchronized void rename(String from, String to) throws IOException {
     Folder source = folder(parent(from));
     Folder target = folder(parent(to));

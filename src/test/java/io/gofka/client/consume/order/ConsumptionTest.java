@@ -111,6 +111,7 @@ class ConsumptionTest {
     return pauses;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The policy gets the very failure.
   @Test
   void pausesBetweenTriesAreThoseOfThePolicy() {
     FailurePolicy forever = FailurePolicy.retryForever();

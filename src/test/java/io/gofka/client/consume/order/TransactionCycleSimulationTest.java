@@ -59,7 +59,7 @@ class TransactionCycleSimulationTest {
 
     private final Random random;
     private final PriorityQueue<Event> events =
-        new PriorityQueue<>(Comparator.comparingLong(Event::atMs).thenComparing(Event::number));
+        new PriorityQueue<>(Comparator.comparingLong(Event::atMs).thenComparingLong(Event::number));
     private final Map<TopicPartition, SimulatedLog> logs = new LinkedHashMap<>();
     private final SimulatedSource source = new SimulatedSource(logs);
     private final Set<StoredRecord> bad = new HashSet<>();

@@ -150,7 +150,7 @@ class ReplicaStreamTest {
         };
     connect();
     List<FollowerMessage> heard = new ArrayList<>(nextOf(leader, ReplicatingNode.SHARDS));
-    heard.sort(Comparator.comparing(FollowerMessage::partition));
+    heard.sort(Comparator.comparingInt(FollowerMessage::partition));
     assertEquals(List.of(follow(0, 1, 40), follow(1, 1, 40)), heard);
     assertEquals(0, refused.get());
   }
@@ -393,7 +393,7 @@ class ReplicaStreamTest {
 
   @Test
   void leaderThatWasLeftIsFollowedAgainWithTheNextImage() {
-    whoLeadsNothingMoreIsLeft();
+    connectAndLeave();
     leader.sees(image(32));
     follower.sees(image(32));
     awaitUp();
@@ -401,6 +401,10 @@ class ReplicaStreamTest {
 
   @Test
   void whoLeadsNothingMoreIsLeft() {
+    connectAndLeave();
+  }
+
+  private void connectAndLeave() {
     connect();
     follower.sees(
         ReplicatingNode.image(

@@ -110,6 +110,7 @@ class ManyPartitionsTest {
     measureThreeTimes(topics);
   }
 
+  @SuppressWarnings("ReferenceEquality") // It counts the parts that are not shared.
   private void measureThreeTimes(int topics) {
     ClusterImage image = image(topics, PARTITIONS / topics);
     assertShort(measureAll(image, 0, partition -> 5));

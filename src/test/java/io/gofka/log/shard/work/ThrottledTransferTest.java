@@ -77,7 +77,7 @@ class ThrottledTransferTest {
         new ManualShardHost() {
           private int reads;
 
-          /** The first read reserves the bytes, and the second computes the wait. */
+          // The first read reserves the bytes, and the second computes the wait.
           @Override
           public long nowMs() {
             long nowMs = super.nowMs();

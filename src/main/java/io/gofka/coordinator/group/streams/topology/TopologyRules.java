@@ -154,6 +154,7 @@ public final class TopologyRules {
     }
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is no dependency.
   private static void require(boolean holds, String format, Object... values) {
     if (!holds) {
       throw new ApiException(

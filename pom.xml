@@ -1866,7 +1866,8 @@
       <properties>
         <compiler.strict>true</compiler.strict>
         <full.compile.phase>test-compile</full.compile.phase>
-        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF</errorprone>
+        <!-- A switch over types is linked at its first use, which slows the start. An early return of List.of() is usual here. -->
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:IfChainToSwitch:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone>
       </properties>
       <build>
         <plugins>
@@ -1906,7 +1907,8 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,exports,fallthrough,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
+                <!-- The code from protoc falls through cases. Error Prone checks that for the other code. -->
+                <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,exports,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -71,8 +71,9 @@ class GofkaClusterTest {
 
   @Test
   void topicHasThePartitionsAndSettingsItIsCreatedWith() throws Exception {
-    cluster.createTopic("visits", 3, Map.of("cleanup.policy", "compact"));
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+    try (GofkaCluster own = GofkaCluster.start("orders", "bills");
+        Admin admin = Admin.create(Map.of("bootstrap.servers", own.bootstrap()))) {
+      own.createTopic("visits", 3, Map.of("cleanup.policy", "compact"));
       assertEquals(Set.of("orders", "bills", "visits"), admin.listTopics().names().get());
       assertEquals(
           3,
@@ -83,10 +84,10 @@ class GofkaClusterTest {
               .get("visits")
               .partitions()
               .size());
+      IllegalStateException twice =
+          assertThrows(IllegalStateException.class, () -> own.createTopic("visits", 3));
+      assertTrue(twice.getMessage().contains("visits is there already"), twice::getMessage);
     }
-    IllegalStateException twice =
-        assertThrows(IllegalStateException.class, () -> cluster.createTopic("visits", 3));
-    assertTrue(twice.getMessage().contains("visits is there already"), twice::getMessage);
   }
 
   @Test

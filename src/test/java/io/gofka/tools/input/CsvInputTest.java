@@ -32,6 +32,7 @@ class CsvInputTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '§',
       textBlock =
           """
       id,name,price~007,"Ann~""A"", B","1,5"                                  # 2
@@ -54,6 +55,7 @@ class CsvInputTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '§',
       quoteCharacter = '`',
       textBlock =
           """
@@ -99,6 +101,7 @@ class CsvInputTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '§',
       quoteCharacter = '`',
       textBlock =
           """
@@ -180,6 +183,7 @@ class CsvInputTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '§',
       quoteCharacter = '`',
       textBlock =
           """
@@ -335,6 +339,7 @@ class CsvInputTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '§',
       quoteCharacter = '`',
       textBlock =
           """

@@ -9,7 +9,7 @@
   <version>1.0</version>
 
   <properties>
-    <quarkus.platform.version>4.0.2.1</quarkus.platform.version>
+    <quarkus.platform.version>3.40.2.1</quarkus.platform.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

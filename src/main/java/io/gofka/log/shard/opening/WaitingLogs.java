@@ -66,7 +66,9 @@ public final class WaitingLogs {
 
   /** Where the damage begins; empty if the log doesn't wait. */
   public OptionalLong damagedOffset(ShardPartition partition) {
-    return waitOf(partition).stream().mapToLong(wait -> wait.place.cut().offset()).findAny();
+    return waitOf(partition)
+        .map(wait -> OptionalLong.of(wait.place.cut().offset()))
+        .orElse(OptionalLong.empty());
   }
 
   /** Whether confirmed offsets are still to be given up. */

@@ -108,6 +108,7 @@ class MainTest {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
     command.addAll(jvmOptions);
+    command.add("--enable-native-access=ALL-UNNAMED"); // As the manifest of gofka.jar does.
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     command.addAll(List.of(arguments));
     Path errors = folder.resolve("stderr");

@@ -15,6 +15,7 @@ final class HandshakeFailure {
   private static final int MAX_CAUSES = 10;
   private static final int MAX_DETAIL = 200;
   private static final String ALERT = "Received fatal alert: ";
+  private static final String PLAIN_ALERT = "Unexpected plaintext alert received: ";
 
   private static final String BROKEN_OFF = "it has broken off the TLS handshake";
   private static final String CHECK_TRUST =
@@ -59,8 +60,9 @@ final class HandshakeFailure {
       return "it has shown no certificate of a CA in the trust store, and ssl.client.auth is"
           + " required";
     }
-    boolean isAlert = detail.contains(ALERT) || detail.contains("_ALERT_");
-    // OpenSSL sends its alert without encryption, which can't be read at this point.
+    boolean isAlert =
+        detail.contains(ALERT) || detail.contains(PLAIN_ALERT) || detail.contains("_ALERT_");
+    // OpenSSL sends its alert without encryption, which not every engine can read at this point.
     if (isAlert
         || detail.matches(".*(Insufficient buffer remaining for AEAD|BAD_PACKET_LENGTH).*")) {
       String alert = isAlert ? " (" + detail + ")" : "";

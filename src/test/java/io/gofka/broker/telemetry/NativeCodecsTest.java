@@ -11,8 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A JVM loads a native library only once, so the test starts a JVM of its own. */
 class NativeCodecsTest {
@@ -25,17 +26,24 @@ class NativeCodecsTest {
     }
   }
 
-  @Test
-  void clientsAreOfferedNoCodecWhoseLibraryCannotBeUnpacked(@TempDir Path folder)
-      throws IOException {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          -Dorg.xerial.snappy.purejava=false | [NONE, GZIP, LZ4]
+          -Dno.option                        | [NONE, GZIP, SNAPPY, LZ4]
+          """)
+  void withoutNativeLibrariesClientsAreOfferedOnlyCodecsInJava(
+      String option, String offered, @TempDir Path folder) throws IOException {
     Path noFolder = Files.createFile(folder.resolve("file"));
     String classPath =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     List<String> command = Java.onClassPath(classPath, "64m", Offered.class.getName(), List.of());
-    command.add(1, "-Djava.io.tmpdir=" + noFolder);
+    command.addAll(1, List.of("-Djava.io.tmpdir=" + noFolder, option));
 
     ForkedProcess.Result result = ForkedProcess.run(command, Hang.LIMIT);
 
-    assertEquals("[NONE, GZIP, LZ4]", result.out(), result::all);
+    assertEquals(offered, result.out(), result::all);
   }
 }

@@ -21,6 +21,10 @@ public final class TestProxy implements AutoCloseable {
   public static final String USER = "gofka";
   public static final String PASSWORD = "hush";
 
+  /** Java refuses MD5, the default algorithm. */
+  private static final String DIGEST_CHALLENGE =
+      "Digest realm=\"r\", nonce=\"n\", algorithm=SHA-256";
+
   /** What the proxy does with a request. */
   public enum Mode {
     TUNNEL,
@@ -65,7 +69,7 @@ public final class TestProxy implements AutoCloseable {
     requests.add(request.method() + " " + request.uri());
     if (!hasLogin(request)) {
       if (demandsDigest) {
-        request.response().putHeader("Proxy-Authenticate", "Digest realm=\"r\", nonce=\"n\"");
+        request.response().putHeader("Proxy-Authenticate", DIGEST_CHALLENGE);
       }
       request.response().setStatusCode(407).end();
     } else if (mode == Mode.REFUSE || !request.method().equals(HttpMethod.CONNECT)) {
@@ -86,13 +90,13 @@ public final class TestProxy implements AutoCloseable {
     }
     String uri = given.replaceFirst(".* uri=\"([^\"]*)\".*", "$1");
     return given.contains(
-        md5(md5(USER + ":r:" + PASSWORD) + ":n:" + md5(request.method() + ":" + uri)));
+        hash(hash(USER + ":r:" + PASSWORD) + ":n:" + hash(request.method() + ":" + uri)));
   }
 
-  private static String md5(String text) {
+  private static String hash(String text) {
     try {
       return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8)));
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
     } catch (NoSuchAlgorithmException missing) {
       throw new AssertionError(missing);
     }

@@ -53,7 +53,10 @@ final class CodecLibrary {
     return false;
   }
 
-  /** lz4 is left out: its library falls back on Java code. */
+  /**
+   * lz4 is left out: its library falls back on Java code. The library for snappy does so too,
+   * unless it is an older version or a system property forbids it.
+   */
   static Optional<String> nativeFailureOf(Codec codec) {
     if (isPostponed(codec)) {
       return Optional.of(TOO_MANY_FILES);

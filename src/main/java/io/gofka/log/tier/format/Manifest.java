@@ -73,9 +73,13 @@ public record Manifest(
   /** Without the pieces that end after {@code offset}, which a restore may have left out. */
   public Manifest until(long offset) {
     List<Piece> kept = pieces.subList(0, first(piece -> piece.endOffset() > offset));
-    return kept.size() == pieces.size() || kept.isEmpty()
+    return kept.size() == pieces.size()
         ? this
-        : new Manifest(topic, startOffset, kept.get(kept.size() - 1).endOffset(), -1, kept, mark);
+        : new Manifest(topic, startOffset, pieces.get(kept.size()).baseOffset(), -1, kept, mark);
+  }
+
+  public Manifest withLastEpoch(int epoch) {
+    return new Manifest(topic, startOffset, endOffset, epoch, pieces, mark);
   }
 
   /** Index of the first piece that passes a test which all later ones pass, too. */

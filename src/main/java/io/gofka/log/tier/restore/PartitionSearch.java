@@ -178,9 +178,20 @@ final class PartitionSearch {
 
   private ReadManifest withoutReplacedPiece(ReadManifest read, PieceChain chain, History history) {
     Upload added = read.upload();
-    return replacements(stored(chain), history).wasNeverCommitted(added)
-        ? new ReadManifest(read.key(), read.manifest().until(added.baseOffset()), read.writtenMs())
-        : read;
+    List<StoredPiece> stored = stored(chain);
+    Replacements replacements = replacements(stored, history);
+    if (!replacements.wasNeverCommitted(added) || replacements.isRepair(added)) {
+      return read;
+    }
+    Manifest cut = read.manifest().until(added.baseOffset());
+    int lastEpoch =
+        stored.stream()
+            .filter(it -> !cut.pieces().isEmpty() && it.key().equals(last(cut.pieces()).key()))
+            .flatMap(it -> it.origin().stream())
+            .map(PieceOrigin::lastEpoch)
+            .findAny()
+            .orElse(cut.lastEpoch());
+    return new ReadManifest(read.key(), cut.withLastEpoch(lastEpoch), read.writtenMs());
   }
 
   private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {

@@ -21,6 +21,20 @@ record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnl
   }
 
   /**
+   * Whether its offsets were committed before it: an earlier upload ends there too, or a later
+   * leader has used the same generation for later offsets.
+   */
+  boolean isRepair(Upload upload) {
+    long generation = upload.key().generation();
+    return own.stream()
+            .anyMatch(
+                it -> it.key().generation() < generation && it.endOffset() == upload.endOffset())
+        || ofLaterLeaders(upload)
+            .anyMatch(
+                it -> it.key().generation() == generation && it.baseOffset() >= upload.endOffset());
+  }
+
+  /**
    * The same offsets are weaker evidence, because a repair also uploads committed offsets again.
    */
   boolean isReplaced(Upload upload) {

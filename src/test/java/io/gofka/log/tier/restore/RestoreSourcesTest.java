@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
@@ -451,6 +452,60 @@ class RestoreSourcesTest {
 
     assertEquals("0-10 of 1", taken(plan()));
     assertHas("with offsets 10 to 39 is left out", plan().described().notes());
+  }
+
+  /** A recovery compares this epoch with the logs that have survived. */
+  @Test
+  void partitionWithoutAReplacedUploadHasTheLeaderEpochOfItsLastBatch() {
+    replaceLeader(true);
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+    original.lose(Kind.LOG, 2);
+
+    assertEquals(10, original.whole().pointer().endOffset());
+    assertEquals(0, original.whole().pointer().lastEpoch());
+  }
+
+  @Test
+  void replacedUploadIsLeftOutAlthoughItIsTheFirstOfItsPartition() {
+    original.round();
+    original.pieceRecords = 30;
+    original.upload(0, 1);
+    original.pieceRecords = 10;
+    original.partitions.get(0).clear();
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 1);
+    original.lose(Kind.LOG, 1);
+
+    FoundPartition found = original.whole();
+
+    assertEquals(0, found.pointer().endOffset());
+    assertHas("with offsets 0 to 29 is left out", found.notes());
+    assertTrue(found.hasOtherUploads());
+  }
+
+  /** The repair was never committed, but its offsets were. The successor goes on, or repeats it. */
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false"})
+  void replacedLeadersRepairIsTaken(boolean isRepeated, boolean isFirstMetaLost) {
+    original.round();
+    original.upload(0, 2);
+    Piece lost = original.partitions.get(0).get(1);
+    original.lose(Kind.LOG, 2);
+    if (isFirstMetaLost) {
+      original.lose(Kind.META, 2);
+    }
+    original.putPiece(0, 1);
+    original.partitions.get(0).set(1, lost);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, isRepeated ? 1 : 2);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
+
+    assertEquals("0-20 of 1", taken(plan()));
   }
 
   /** The successor's upload may also be a repair, so it proves nothing. */

@@ -22,6 +22,9 @@ final class RocksOptions implements AutoCloseable {
    */
   private static final double USABLE_SHARE = 0.6;
 
+  /** The newest that RocksDB 10.1 reads, so that a program can go back to that version. */
+  private static final int TABLE_FORMAT = 6;
+
   private static final int WRITE_BUFFERS = 3;
   private static final long MAX_WRITE_BUFFER_BYTES = 64L << 20;
   private static final int BLOOM_BITS_PER_KEY = 10;
@@ -68,6 +71,7 @@ final class RocksOptions implements AutoCloseable {
             .setStatsDumpPeriodSec(0)
             .setTableFormatConfig(
                 new BlockBasedTableConfig()
+                    .setFormatVersion(TABLE_FORMAT)
                     .setBlockCache(cache)
                     .setFilterPolicy(filter)
                     .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)

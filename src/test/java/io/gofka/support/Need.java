@@ -32,6 +32,7 @@ public enum Need {
   HELM(condaForge("kubernetes-helm")),
   IDENTITY_PROVIDER("Node.js and npm's oidc-provider. Run .ci/install"),
   IPROUTE(debian("iproute2")),
+  JAVA_17("Java 17 for Apache Kafka 2. Run .ci/install"),
   JQ(debian("jq")),
   KAFKA_PYTHON(debian("python3-kafka python3-gssapi")),
   KCAT(debian("kcat")),
@@ -87,6 +88,8 @@ public enum Need {
   public static final Path LIBRDKAFKA_FOLDER =
       Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
   public static final Path GO_PROGRAM = Path.of("target/programs/go/bin/go").toAbsolutePath();
+  public static final Path JAVA_17_PROGRAM =
+      Path.of("target/programs/java-17/lib/jvm/bin/java").toAbsolutePath();
   public static final Path NODE_EXAMPLE_MODULES =
       Path.of("target/programs/node-example/node_modules").toAbsolutePath();
   public static final Path PYTHON_WITH_PYTEST =
@@ -148,6 +151,7 @@ public enum Need {
       case IDENTITY_PROVIDER ->
           isOnPath("node") && Files.isDirectory(IDENTITY_PROVIDER_MODULES.resolve("oidc-provider"));
       case IPROUTE -> isOnPath("ip");
+      case JAVA_17 -> Files.isExecutable(JAVA_17_PROGRAM);
       case JQ -> isOnPath("jq");
       case KAFKA_PYTHON ->
           Files.isExecutable(Path.of(PYTHON)) && succeeds(PYTHON, "-c", "import gssapi, kafka");

@@ -133,7 +133,8 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     var options = new ArrayList<String>(settings.jvmOptions());
     options.add("-Dlogback.configurationFile=" + logging);
     options.addAll(List.of("-cp", classPath, "kafka.Kafka", config.toString()));
-    return Java.command(settings.heap(), options);
+    List<String> command = Java.command(settings.heap(), options);
+    return usesZooKeeper() ? Java.withJava17(command) : command;
   }
 
   private static final String LOGGING =

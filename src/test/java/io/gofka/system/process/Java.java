@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import io.gofka.support.Need;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,14 @@ public final class Java {
     command.add("-Xmx" + heap);
     command.addAll(options);
     return command;
+  }
+
+  /** For Apache Kafka 2, whose SASL calls a method that Java 25 no longer supports. */
+  static List<String> withJava17(List<String> command) {
+    Need.JAVA_17.require();
+    var changed = new ArrayList<>(command);
+    changed.set(0, Need.JAVA_17_PROGRAM.toString());
+    return changed;
   }
 
   /** A main class of this project's tests, or of Kafka, on the test class path. */

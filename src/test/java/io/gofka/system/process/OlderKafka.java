@@ -23,7 +23,7 @@ public final class OlderKafka implements AutoCloseable {
   }
 
   private static String classPathOf(String version) {
-    // These releases have no build for Scala 2.13, and their ZooKeeper can't connect on Java 25.
+    // These releases have no build for Scala 2.13, and their ZooKeeper can't connect on Java 17.
     return version.matches("2\\.[0-3]\\..*")
         ? MavenJars.classPath(
             "org.apache.kafka:kafka_2.12:" + version,

@@ -55,9 +55,11 @@ class MistakenRequestsIT {
   private static WireClient client;
 
   @BeforeAll
-  static void connect() throws IOException {
+  static void connect() throws Exception {
     admin = KafkaClients.admin(FIXTURE.bootstrap());
     client = new WireClient(FIXTURE.bootstrap());
+    // Creates the topic of the offsets, which a bare request doesn't wait for.
+    KafkaClients.get(admin.listConsumerGroupOffsets("group").partitionsToOffsetAndMetadata());
   }
 
   @AfterAll
@@ -165,8 +167,6 @@ class MistakenRequestsIT {
 
   @Test
   void coordinatorThatIsFoundHasTheMessageOfNoError() throws Exception {
-    // Creates the topic of the offsets, which Kafka doesn't wait for.
-    KafkaClients.get(admin.listConsumerGroupOffsets("group").partitionsToOffsetAndMetadata());
     for (int version = 1; version <= 6; version++) {
       var request = new FindCoordinatorRequestData();
       if (version < 4) {

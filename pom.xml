@@ -51,7 +51,7 @@
     <!-- Every leak of a buffer is found with 0, too. With more, its report shows the last accesses. -->
     <gofka.leak.records>0</gofka.leak.records>
     <!-- Without the optimizing compiler, the code cache has only 48 MB by default. -->
-    <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m -Dio.netty.leakDetection.level=${test.leak.detection} -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
+    <test.jvm>-Xms512m -Xmx1g --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m -Dio.netty.leakDetection.level=${test.leak.detection} -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
     <client.name>gofka-client-${project.version}</client.name>
     <!-- The JVMs of tests choose their collector, and a second one in these variables would stop them. -->
     <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,MAVEN_OPTS</surefire.excludedEnvironmentVariables>

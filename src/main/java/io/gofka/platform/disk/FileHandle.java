@@ -6,7 +6,6 @@ import io.netty.util.AbstractReferenceCounted;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -228,15 +227,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
 
   @Override
   public boolean isResident(long position, int length) {
-    if (length == 0) {
-      return true;
-    }
-    // A mapping that is left to the garbage collector would keep deleted segments on disk.
-    try (Arena mapping = Arena.ofConfined()) {
-      return channel.map(FileChannel.MapMode.READ_ONLY, position, length, mapping).isLoaded();
-    } catch (IOException failure) {
-      return false; // The read itself will then report the failure.
-    }
+    return length == 0 || FileMappings.isResident(channel, position, length);
   }
 
   @Override

@@ -45,6 +45,7 @@ class JarsIT {
   void projectWithAnOldKafkaClientRunsItsTestsOnOurCluster() {
     var result =
         run(
+            List.of("--enable-native-access=ALL-UNNAMED"), // For the Kafka client's own codecs.
             "OldProject.java",
             Stream.of(BuiltJars.testing().toString(), MavenJars.kafkaClient("2.8.2")),
             "none",
@@ -139,16 +140,17 @@ class JarsIT {
   }
 
   private static ForkedProcess.Result run(String program, Stream<String> jars, String... args) {
+    return run(List.of(), program, jars, args);
+  }
+
+  private static ForkedProcess.Result run(
+      List<String> jvmOptions, String program, Stream<String> jars, String... args) {
     try {
       String source = Path.of(JarsIT.class.getResource(program).toURI()).toString();
-      var result =
-          ForkedProcess.run(
-              Java.onClassPath(
-                  jars.collect(Collectors.joining(File.pathSeparator)),
-                  "300m",
-                  source,
-                  List.of(args)),
-              LIMIT);
+      String classPath = jars.collect(Collectors.joining(File.pathSeparator));
+      List<String> command = Java.onClassPath(classPath, "300m", source, List.of(args));
+      command.addAll(1, jvmOptions);
+      var result = ForkedProcess.run(command, LIMIT);
       assertEquals(0, result.exitCode(), result::all);
       return result;
     } catch (URISyntaxException e) {

@@ -20,10 +20,16 @@ final class ReplicaStreams {
   private final ReplicationWorkload workload;
   private final World world;
   private final List<Stream> streams = new ArrayList<>();
+  private double hiccupChance = 0.05;
 
   ReplicaStreams(ReplicationWorkload workload) {
     this.workload = workload;
     this.world = workload.cluster().world();
+  }
+
+  /** From now on, no message takes tens of milliseconds. */
+  void stopHiccups() {
+    hiccupChance = 0;
   }
 
   void start() {
@@ -211,7 +217,7 @@ final class ReplicaStreams {
     }
 
     private long delay() {
-      return 100 + world.about(world.chance(0.05) ? 20 * World.MILLIS : 300);
+      return 100 + world.about(world.chance(hiccupChance) ? 20 * World.MILLIS : 300);
     }
 
     /** To the leader. */

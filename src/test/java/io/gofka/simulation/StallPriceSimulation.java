@@ -58,6 +58,7 @@ final class StallPriceSimulation {
     SequenceWorkload workload = (SequenceWorkload) cluster.workload();
     try {
       workload.stalls().watch();
+      workload.streams().stopHiccups(); // A pause of the network would count against the disk.
       cluster.nodes().forEach(SimulatedNode::start);
       workload.start();
       new StallPriceSimulation(workload).run(stall);

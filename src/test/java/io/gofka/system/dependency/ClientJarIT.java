@@ -237,8 +237,9 @@ class ClientJarIT {
   }
 
   @Test
-  void jarFetchesTokensThroughAnHttpProxyAndThroughSocks() throws IOException {
-    Path source = project.resolve("TokenProject.java");
+  void jarFetchesTokensThroughAnHttpProxyAndThroughSocks(@TempDir Path folder) throws IOException {
+    // Java would also compile a module-info.java beside the source.
+    Path source = folder.resolve("TokenProject.java");
     try (InputStream text = ClientJarIT.class.getResourceAsStream("TokenProject.java")) {
       Files.copy(text, source);
     }

@@ -13,6 +13,7 @@ import io.gofka.system.process.LogAudit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ final class ExampleProject {
 
   private final Path project;
   private final MavenRepository repository;
+  private final List<String> jvmOptions = new ArrayList<>();
 
   ExampleProject(String name, Path folder) throws IOException {
     project = folder.resolve("project");
@@ -76,8 +78,14 @@ final class ExampleProject {
   ForkedProcess start(Map<String, String> environment) throws IOException {
     String java = "java -jar ";
     Path jar = project.resolve(block(java).commands().substring(java.length()).strip());
-    List<String> options = List.of("-XX:TieredStopAtLevel=1", "-jar", jar.toString());
+    var options = new ArrayList<>(jvmOptions);
+    options.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
     return ForkedProcess.start(Java.command("200m", options), environment, null);
+  }
+
+  /** For {@link #start}. */
+  void addJvmOption(String option) {
+    jvmOptions.add(option);
   }
 
   static void assertStopsWithoutWarnings(ForkedProcess application) {

@@ -39,6 +39,7 @@ class FrameworkExamplesIT {
     var project = new ExampleProject("quarkus", folder);
     project.edit("pom.xml", "(?<=<quarkus.platform.version>)[^<]+", "3.27.1");
     project.edit("pom.xml", "quarkus-junit", "quarkus-junit5");
+    project.addJvmOption("--sun-misc-unsafe-memory-access=allow"); // For this Quarkus's own Netty.
     runInQuarkus(project);
   }
 

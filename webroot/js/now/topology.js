@@ -50,7 +50,7 @@ function broker([id, node]) {
   const fault = node.level === 'fault' ? faultOf(node.node, 'broker') : undefined;
   const out = node.level === 'fault' || node.level === 'bad';
   const sum = out && !node.leads ? 'serves nothing' : `leads ${count(node.leads)}, follows ${count(node.follows)}`;
-  return html`<div class="node ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu" aria-label="Broker ${id}, ${node.word}, ${sum}">
+  return html`<div class="node ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu">
     <div class="top"><div><b>Broker ${id}</b><span class="small quiet addr">${address(node.address)}</span></div>${condition(node)}</div>
     ${gap('internals') ? nothing : html`<div class="io">${rates(node, fault)}</div>`}
     ${Object.keys(node.topics).length ? html`<div class="map">${byName(node.topics).map(([name, topic]) => topicMap(name, topic))}</div>` : nothing}
@@ -61,7 +61,7 @@ function broker([id, node]) {
 /** One row for a broker of a large cluster. */
 function row([id, node]) {
   const unwell = Object.entries(node.topics).flatMap(([name, topic]) => Object.entries(topic.unwell ?? {}).map(([index, letter]) => [name, index, letter]));
-  return html`<div class="node slim ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu" aria-label="Broker ${id}, ${node.word}, leads ${node.leads}, follows ${node.follows}">
+  return html`<div class="node slim ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu">
     <b>Broker ${id}</b>${condition(node)}<span class="small quiet wide">in ${rate(node.in)}, out ${rate(node.out)}</span><span class="small quiet sum">leads ${count(node.leads)}, follows ${count(node.follows)}</span>
     ${unwell.length ? html`<span class="cells">${unwell.slice(0, 12).map(([name, index, letter]) => cell(name, index, letter))}</span>` : nothing}</div>`;
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.QuietRecovery;
 import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Set;
@@ -15,8 +16,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulations find deliberate bugs. The options are in docs/testing.md. */
-@ExtendWith(QuietLogs.class)
+/**
+ * The simulations find deliberate bugs. The options are in docs/testing.md. Hunts run tests with
+ * {@link QuietRecovery} at the same time, so only this class can restore the level of their logger.
+ */
+@ExtendWith({QuietLogs.class, QuietRecovery.class})
 class MutationTest {
   private static final Pattern CHOSEN = Pattern.compile(System.getProperty("gofka.mutants", ""));
 

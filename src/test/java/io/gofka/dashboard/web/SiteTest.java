@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.DashboardSettings;
 import io.gofka.support.InCi;
-import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocketConnectOptions;
@@ -271,9 +272,12 @@ class SiteTest {
             site.vertx
                 .createHttpClient()
                 .request(HttpMethod.GET, site.port(), "127.0.0.1", "/to%zzpics")
-                .compose(HttpClientRequest::send)
-                .compose(
-                    response -> response.body().map(body -> response.statusCode() + " " + body)));
+                // Only on the event loop is the body asked for before it arrives.
+                .compose(request -> request.send().compose(SiteTest::statusAndBody)));
     assertEquals("400 The request can't be understood.\n", answer);
+  }
+
+  private static Future<String> statusAndBody(HttpClientResponse response) {
+    return response.body().map(body -> response.statusCode() + " " + body);
   }
 }

@@ -355,8 +355,7 @@ final class PartitionSearch {
   }
 
   private Replacements replacements(List<StoredPiece> stored, History history) {
-    List<Upload> own =
-        stored.stream().filter(it -> history.includes(it.mark())).map(Upload::of).toList();
+    List<StoredPiece> own = stored.stream().filter(it -> history.includes(it.mark())).toList();
     Set<ObjectKey> withMeta = stored.stream().map(StoredPiece::key).collect(Collectors.toSet());
     return new Replacements(
         own,
@@ -468,7 +467,9 @@ final class PartitionSearch {
   /** Where a manifest ends, without the piece that it has added if a later leader replaced it. */
   private static long keptEnd(ReadManifest read, Replacements replacements) {
     Upload added = read.upload();
-    return replacements.isReplaced(added) ? added.baseOffset() : added.endOffset();
+    return replacements.isReplaced(added) && !replacements.isRepair(added)
+        ? added.baseOffset()
+        : added.endOffset();
   }
 
   private static List<Piece> lastWithoutHole(List<Piece> pieces, List<Piece> lost) {

@@ -1,5 +1,6 @@
 package io.gofka.log.tier.restore;
 
+import io.gofka.log.tier.StoredPiece;
 import io.gofka.log.tier.format.ObjectKey;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,29 +10,39 @@ import java.util.stream.Stream;
  * leader's last upload may never have been committed. After an unclean election, the next leader
  * has other records at its offsets.
  *
- * @param own the pieces of the history, also those whose batches are lost
+ * @param pieces those of the history, also those whose batches are lost
  * @param withoutMeta the uploads and damaged manifests whose history no readable object tells
  * @param isOnlyHistory whether the bucket shows no copy of the cluster, whose generations and
  *     leader epochs would prove nothing
  */
-record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
+record Replacements(List<StoredPiece> pieces, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
   /** A later leader uses a generation again only if it was never committed. */
   boolean wasNeverCommitted(Upload upload) {
     return ofLaterLeaders(upload).anyMatch(it -> reusesGeneration(it.key(), upload.key()));
   }
 
   /**
-   * Whether its offsets were committed before it: an earlier upload ends there too, or a later
-   * leader has used the same generation for later offsets.
+   * Whether its offsets were committed before it: an earlier upload without a rival ends there too,
+   * or a later leader has used the same generation to go on after these offsets.
    */
   boolean isRepair(Upload upload) {
     long generation = upload.key().generation();
-    return own.stream()
-            .anyMatch(
-                it -> it.key().generation() < generation && it.endOffset() == upload.endOffset())
-        || ofLaterLeaders(upload)
-            .anyMatch(
-                it -> it.key().generation() == generation && it.baseOffset() >= upload.endOffset());
+    for (StoredPiece stored : pieces) {
+      Upload other = Upload.of(stored);
+      if (other.key().generation() < generation
+          && !stored.hasLaterRival()
+          && other.endOffset() == upload.endOffset()) {
+        return true;
+      }
+      // After a jump of the log's start, a piece has no previous piece.
+      if (other.key().generation() == generation
+          && other.isOfLaterLeaderThan(upload)
+          && other.baseOffset() >= upload.endOffset()
+          && stored.origin().filter(origin -> !origin.previous().isEmpty()).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -50,7 +61,7 @@ record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnl
   }
 
   private Stream<Upload> ofLaterLeaders(Upload upload) {
-    return own.stream().filter(it -> it.isOfLaterLeaderThan(upload));
+    return pieces.stream().map(Upload::of).filter(it -> it.isOfLaterLeaderThan(upload));
   }
 
   /** Also true if the later leader may be that of a copy. */
@@ -65,7 +76,7 @@ record Replacements(List<Upload> own, List<ObjectKey> withoutMeta, boolean isOnl
   /** A leader begins the next generation only after its commit. */
   private boolean isCommitted(Upload upload) {
     return isOnlyHistory
-        && Stream.concat(own.stream().map(Upload::key), withoutMeta.stream())
+        && Stream.concat(pieces.stream().map(StoredPiece::key), withoutMeta.stream())
             .anyMatch(
                 key ->
                     key.leaderEpoch() == upload.key().leaderEpoch()

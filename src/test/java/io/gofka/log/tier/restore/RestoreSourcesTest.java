@@ -508,6 +508,55 @@ class RestoreSourcesTest {
     assertEquals("0-20 of 1", taken(plan()));
   }
 
+  /** The successor goes on with 20 to 29, or repeats the repair up to offset 14. */
+  @ParameterizedTest
+  @CsvSource({"2, 10", "1, 5"})
+  void replacedLeadersRepairIsNotGivenUpForFewerOffsets(int successorsPiece, int records) {
+    original.round();
+    original.upload(0, 2);
+    Piece lost = original.partitions.get(0).get(1);
+    original.lose(Kind.LOG, 2);
+    original.putPiece(0, 1);
+    original.partitions.get(0).set(1, lost);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = records;
+    original.putPiece(0, successorsPiece);
+    original.lose(Kind.MANIFEST, 3);
+
+    assertEquals("0-20 of 1", taken(plan()));
+  }
+
+  @Test
+  void remainsOfAnEarlierReplacedLeaderMakeNoUploadARepair() {
+    replaceLeader(false);
+    original.putManifest(0);
+    original.pieceRecords = 30;
+    original.upload(0, 1);
+    original.partitions.get(0).remove(1);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = 10;
+    original.upload(0, 1);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
+
+    assertEquals("0-10 of 1", taken(plan()));
+  }
+
+  /** Retention has moved the successor's start to offset 50. */
+  @Test
+  void successorsJumpBeyondAnUploadMakesItNoRepair() {
+    replaceLeader(true);
+    ObjectKey key = original.key(0, 2, Kind.LOG);
+    var meta = new PieceMeta(List.of(new PieceMeta.Chunk(60, 0, 10, 0, 0)), List.of(), new byte[0]);
+    Piece piece = meta.piece(key, 50, 0);
+    var origin = PieceOrigin.of(original.mark.orElseThrow(), piece, 0, Optional.empty());
+    bucket.put(key.as(Kind.META).toString(), meta.with(origin).encode(key.as(Kind.META)));
+
+    assertEquals("0-10 of 1", taken(plan()));
+  }
+
   /** The successor's upload may also be a repair, so it proves nothing. */
   @Test
   void successorsUploadIsSparedIfAnUploadInDoubtIsTakenForItsOffsets() {

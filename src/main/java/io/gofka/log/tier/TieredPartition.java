@@ -284,7 +284,11 @@ public final class TieredPartition {
     List<Hole> holes = draft.holes(start);
     List<Piece> pieces = draft.pieces(start);
     if (holes.isEmpty()) {
-      decided = propose(newKey(Kind.MANIFEST), draft.endOffset(), draft.lastEpoch(), pieces);
+      // After a gap at the end, the last piece has new records. A restore tells that by the name.
+      boolean addsOffsets = !pieces.isEmpty() && draft.endOffset() > pointer.endOffset();
+      ObjectKey key =
+          addsOffsets ? pieces.getLast().key().as(Kind.MANIFEST) : newKey(Kind.MANIFEST);
+      decided = propose(key, draft.endOffset(), draft.lastEpoch(), pieces);
       return Optional.of(decided);
     }
     if (pieces.size() >= rules.maxPieces() || (draft.endsInGap() && waiting.isEmpty())) {

@@ -8,6 +8,10 @@
  *   <li>{@code .manifest}, a {@link Manifest}: all pieces of the partition in one generation.
  * </ul>
  *
+ * <p>A manifest that adds offsets has the name of its last piece. Every other manifest has a name
+ * of its own. Releases 0.3.0 and 0.4.0 break this rule in one case: their repair of a gap at the
+ * partition's end adds offsets under a name of its own.
+ *
  * <p>Metas and manifests have an {@link Envelope}: three letters, the version as a digit, the body,
  * and an int32 CRC-32C of the key's last part (UTF-8) followed by all earlier bytes. Numbers are
  * big-endian; a varint is that of Kafka's records, a string a varint length and UTF-8.

@@ -41,7 +41,10 @@ final class PartitionSearch {
           .thenComparingInt(ObjectKey::random)
           .reversed();
 
-  private record ReadManifest(ObjectKey key, Manifest manifest, long writtenMs) {
+  /**
+   * @param isRepair whether its upload only repeats offsets that were committed before
+   */
+  private record ReadManifest(ObjectKey key, Manifest manifest, long writtenMs, boolean isRepair) {
     long round() {
       return roundOf(manifest.mark());
     }
@@ -179,8 +182,7 @@ final class PartitionSearch {
   private ReadManifest withoutReplacedPiece(ReadManifest read, PieceChain chain, History history) {
     Upload added = read.upload();
     List<StoredPiece> stored = stored(chain);
-    Replacements replacements = replacements(stored, history);
-    if (!replacements.wasNeverCommitted(added) || replacements.isRepair(added)) {
+    if (read.isRepair() || !replacements(stored, history).wasNeverCommitted(added)) {
       return read;
     }
     Manifest cut = read.manifest().until(added.baseOffset());
@@ -191,7 +193,7 @@ final class PartitionSearch {
             .map(PieceOrigin::lastEpoch)
             .findAny()
             .orElse(cut.lastEpoch());
-    return new ReadManifest(read.key(), cut.withLastEpoch(lastEpoch), read.writtenMs());
+    return new ReadManifest(read.key(), cut.withLastEpoch(lastEpoch), read.writtenMs(), false);
   }
 
   private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {
@@ -257,13 +259,16 @@ final class PartitionSearch {
         continue;
       }
       uploads.remove(listed.getKey());
-      var next =
-          new ReadManifest(
-              listed.getKey(), manifest.get(), listed.getValue().modifiedTimestampMs());
       if (!history.includes(manifest.get().mark())) {
         hasOtherHistory = true;
         continue;
       }
+      var next =
+          new ReadManifest(
+              listed.getKey(),
+              manifest.get(),
+              listed.getValue().modifiedTimestampMs(),
+              isRepair(listed.getKey(), manifest.get(), history));
       if (newest == null || next.round() > newest.round()) {
         hasOtherHistory |= newest != null;
         newest = next;
@@ -281,6 +286,27 @@ final class PartitionSearch {
           }
         });
     return Optional.ofNullable(newest);
+  }
+
+  /**
+   * A repair's manifest doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 may add
+   * offsets in a repair, which only the previous manifest shows.
+   */
+  private boolean isRepair(ObjectKey key, Manifest manifest, History history) {
+    if (manifest.pieces().isEmpty()) {
+      return false;
+    }
+    ObjectKey lastPiece = last(manifest.pieces()).key();
+    if (lastPiece.generation() != key.generation() || lastPiece.equals(key.as(Kind.LOG))) {
+      return false;
+    }
+    return manifests.entrySet().stream()
+        .filter(listed -> listed.getKey().generation() == key.generation() - 1)
+        .flatMap(listed -> read(listed.getKey(), listed.getValue()).stream())
+        .filter(previous -> history.includes(previous.mark()))
+        .findFirst()
+        .filter(previous -> previous.endOffset() < manifest.endOffset())
+        .isEmpty();
   }
 
   private FoundPartition allPieces(ReadManifest read) {
@@ -467,7 +493,7 @@ final class PartitionSearch {
   /** Where a manifest ends, without the piece that it has added if a later leader replaced it. */
   private static long keptEnd(ReadManifest read, Replacements replacements) {
     Upload added = read.upload();
-    return replacements.isReplaced(added) && !replacements.isRepair(added)
+    return !read.isRepair() && replacements.isReplaced(added)
         ? added.baseOffset()
         : added.endOffset();
   }

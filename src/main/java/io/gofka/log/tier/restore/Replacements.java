@@ -22,30 +22,6 @@ record Replacements(List<StoredPiece> pieces, List<ObjectKey> withoutMeta, boole
   }
 
   /**
-   * Whether its offsets were committed before it: an earlier upload without a rival ends there too,
-   * or a later leader has used the same generation to go on after these offsets.
-   */
-  boolean isRepair(Upload upload) {
-    long generation = upload.key().generation();
-    for (StoredPiece stored : pieces) {
-      Upload other = Upload.of(stored);
-      if (other.key().generation() < generation
-          && !stored.hasLaterRival()
-          && other.endOffset() == upload.endOffset()) {
-        return true;
-      }
-      // After a jump of the log's start, a piece has no previous piece.
-      if (other.key().generation() == generation
-          && other.isOfLaterLeaderThan(upload)
-          && other.baseOffset() >= upload.endOffset()
-          && stored.origin().filter(origin -> !origin.previous().isEmpty()).isPresent()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
    * The same offsets are weaker evidence, because a repair also uploads committed offsets again.
    */
   boolean isReplaced(Upload upload) {

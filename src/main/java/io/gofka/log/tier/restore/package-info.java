@@ -12,12 +12,12 @@
  *   <li>After a claim, only the claiming cluster's history is listed.
  *   <li>A lost manifest is rebuilt with a request for each upload, which may need a longer timeout.
  *       Deleted records may then be back. An upload that replaced a lost object counts as missing.
- *   <li>An upload that a later leader has {@linkplain Replacements replaced} is left out. The plan
- *       names a last upload that is in doubt.
+ *   <li>An upload that a later leader has {@linkplain Replacements replaced} is left out, unless
+ *       the name of its manifest shows a repair. The plan names a last upload that is in doubt.
  *   <li>The plan names the uploads that are {@linkplain PassedOver passed over} and may have
  *       offsets that the partition doesn't get. A restore deletes nothing in another cluster's
  *       folder. A recovery deletes nothing in a folder with such uploads if the logs may lack
- *       records.
+ *       records, or if objects from before the logs are lost.
  *   <li>If all manifests are lost, the topic loses its settings, and gets unlimited retention.
  *   <li>Where a copy of the cluster has uploaded nothing to a partition, its history includes the
  *       original's uploads of the first minute after the copying.

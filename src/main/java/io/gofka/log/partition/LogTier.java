@@ -253,6 +253,9 @@ public final class LogTier {
     if (last < bucket.startOffset() || last >= end || end == log.logStartOffset()) {
       return false;
     }
+    if (bucket.lastEpoch() < 0) {
+      return false; // The epoch is unknown, which shows no other history.
+    }
     return last >= log.logStartOffset()
         ? log.epochAt(last) != bucket.lastEpoch()
         : log.epochAt(end - 1) < bucket.lastEpoch(); // Epochs never fall within one history.

@@ -9,7 +9,8 @@ package io.gofka.metadata.image;
  * @param startOffset the first offset that clients may read; may be above the end and above the
  *     manifest's start
  * @param endOffset after the last uploaded batch
- * @param lastEpoch the leader epoch of that batch, -1 without one
+ * @param lastEpoch the leader epoch of that batch; -1 without a batch, or if a restore or recovery
+ *     could not find the epoch
  */
 public record TierPointer(
     long generation, String manifest, long startOffset, long endOffset, int lastEpoch) {

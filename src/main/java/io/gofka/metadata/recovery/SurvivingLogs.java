@@ -61,13 +61,13 @@ public record SurvivingLogs(
 
   /** Whether the leader epochs show two histories. A leader would then give up its log. */
   public boolean contradicts(TierPointer pointer) {
-    if (startOffset() == endOffset() || pointer.endOffset() == 0) {
+    if (startOffset() == endOffset() || pointer.endOffset() == 0 || pointer.lastEpoch() < 0) {
       return false;
     }
     InspectedLog log = chosen.orElseThrow();
     long last = pointer.endOffset() - 1;
     if (last >= endOffset()) {
-      return pointer.lastEpoch() >= 0 && log.lastEpoch() > pointer.lastEpoch();
+      return log.lastEpoch() > pointer.lastEpoch();
     }
     return last < startOffset()
         ? hasEpochBelow(pointer.lastEpoch())

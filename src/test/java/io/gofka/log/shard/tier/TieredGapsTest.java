@@ -138,6 +138,18 @@ class TieredGapsTest extends UploadingShards {
     assertFalse(tier.continuesBucket());
   }
 
+  /** A recovery gives such a pointer if it leaves out a replaced upload, and finds no meta. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 4})
+  void newLeaderKeepsItsRecordsIfTheBucketsLastEpochIsUnknown(long startOffset) {
+    IntStream.range(0, 8).forEach(_ -> write(true, NOW));
+    var tier = leaderLog().tier();
+
+    tier.update(Optional.of(new TierPointer(1, "c/t/0/1-0-00000000.manifest", startOffset, 4, -1)));
+
+    assertTrue(tier.continuesBucket());
+  }
+
   static LongStream seeds() {
     return Seeds.of(1, 20, 12).stream();
   }

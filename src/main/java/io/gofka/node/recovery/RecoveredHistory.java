@@ -165,6 +165,7 @@ final class RecoveredHistory {
       isSpared |=
           (proof.logs().mayLackRecords() || proof.logs().mayHaveOtherBranch())
               && (taken.hasOtherUploads() || refuted.contains(topic.id()));
+      isSpared |= taken.hasOtherUploads() && lacksObjectsBefore(proof.logs(), taken.pointer());
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }
@@ -183,6 +184,16 @@ final class RecoveredHistory {
             restoredEnds.stream().anyMatch(end -> end > 0) ? restoredEnds : List.of(),
             unproven.stream().map(Doubt::description).toList(),
             isSpared));
+  }
+
+  /** No leader can upload such objects again. */
+  private boolean lacksObjectsBefore(SurvivingLogs logs, TierPointer pointer) {
+    List<Piece> onlyInBucket =
+        UploadedBatches.listedBy(search.bucket(), pointer).pieces().stream()
+            .filter(piece -> piece.endOffset() > pointer.startOffset())
+            .filter(piece -> piece.baseOffset() < logs.startOffset())
+            .toList();
+    return !search.lost(onlyInBucket).isEmpty();
   }
 
   private boolean hasLogs(TopicImage topic) {

@@ -151,7 +151,7 @@ public record BucketSearch(Bucket bucket) {
   }
 
   /** Lists anew, since a listing that has seen the manifest may have passed its piece too early. */
-  List<Piece> lost(List<Piece> pieces) {
+  public List<Piece> lost(List<Piece> pieces) {
     Map<ObjectKey, Long> missing = new HashMap<>();
     for (Piece piece : pieces) {
       missing.put(piece.key(), (long) piece.sizeBytes());

@@ -286,6 +286,25 @@ final class BucketCluster {
     logs.put(it.id(), log.from(end - localRecords));
   }
 
+  /** Uploads the last piece again from the disk, which then keeps only {@link #localRecords}. */
+  void repairLastPiece(String topic) {
+    TopicImage it = image.topic(topic).orElseThrow();
+    List<Piece> pieces = new ArrayList<>(content(folder(topic)).pieces());
+    Piece lost = pieces.removeLast();
+    var key =
+        new ObjectKey(
+            lost.key().folder(),
+            pointer(it).generation() + 1,
+            it.partitions().get(0).leaderEpoch(),
+            world.random().nextInt(),
+            ObjectKey.Kind.LOG);
+    ModelLog.Batch batch = log(it).from(lost.baseOffset()).batches().getFirst();
+    pieces.add(put(key, batch, pieces.stream().reduce((earlier, later) -> later)));
+    byFolder.put(folder(topic), new Content(content(folder(topic)).manifest(), pieces));
+    writeManifestAgain(topic);
+    logs.put(it.id(), log(it).from(lost.endOffset() - localRecords));
+  }
+
   /** Raises the start offset, and writes a manifest without an upload. A piece has to remain. */
   void deleteRecords(String topic, long startOffset) {
     report(topic, new TierUpdate().startOffset(startOffset).borrowedFolders(null));

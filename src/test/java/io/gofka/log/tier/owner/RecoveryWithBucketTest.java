@@ -699,6 +699,25 @@ class RecoveryWithBucketTest {
     assertEquals(List.of(folder), findings(plan, Finding.BORROWED_FOLDERS));
   }
 
+  /** Otherwise the leader uploads the lost piece again, and the folder stays its own. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void repairWithoutAManifestIsSparedIfItsRecordsHaveLeftTheDisks(int localRecords) {
+    original.localRecords = 1;
+    upload(original, "t", 1);
+    export = original.image;
+    String folder = original.folder("t");
+    original.abandon();
+    bucket.delete(original.content(folder).pieces().getLast().key().toString());
+    original.localRecords = localRecords;
+    original.repairLastPiece("t");
+    bucket.delete(original.content(folder).manifest().toString());
+
+    assertEquals(
+        localRecords == 0 ? List.of(folder) : List.of(),
+        findings(recovery().plan(), Finding.BORROWED_FOLDERS));
+  }
+
   /** The node that wasn't restored has its earlier records only in the bucket. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import io.gofka.common.internals.Channels;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
@@ -16,6 +17,9 @@ final class SocketTransport implements Transport {
   SocketTransport(NetSocket socket, int maxResponseBytes) {
     this.socket = socket;
     this.maxResponseBytes = maxResponseBytes;
+    // With a heap of up to 512 MB, Netty's default allocator frees each large buffer after one use.
+    // With Java's default options, each such release interrupts all threads of the application.
+    Channels.of(socket).config().setAllocator(PooledByteBufAllocator.DEFAULT);
   }
 
   @Override

@@ -186,10 +186,14 @@ final class RecoveredHistory {
             isSpared));
   }
 
-  /** No leader can upload such objects again. */
+  /** No leader can upload such objects again. Without the manifest, any object may be lost. */
   private boolean lacksObjectsBefore(SurvivingLogs logs, TierPointer pointer) {
+    List<Piece> listed = UploadedBatches.listedBy(search.bucket(), pointer).pieces();
+    if (listed.isEmpty()) {
+      return pointer.startOffset() < Math.min(pointer.endOffset(), logs.startOffset());
+    }
     List<Piece> onlyInBucket =
-        UploadedBatches.listedBy(search.bucket(), pointer).pieces().stream()
+        listed.stream()
             .filter(piece -> piece.endOffset() > pointer.startOffset())
             .filter(piece -> piece.baseOffset() < logs.startOffset())
             .toList();

@@ -192,6 +192,11 @@ final class PartitionSearch {
             .flatMap(it -> it.origin().stream())
             .map(PieceOrigin::lastEpoch)
             .findAny()
+            .or(
+                () ->
+                    previous(read.key(), history)
+                        .filter(it -> it.endOffset() == cut.endOffset())
+                        .map(Manifest::lastEpoch))
             .orElse(cut.lastEpoch());
     return new ReadManifest(read.key(), cut.withLastEpoch(lastEpoch), read.writtenMs(), false);
   }
@@ -300,13 +305,20 @@ final class PartitionSearch {
     if (lastPiece.generation() != key.generation() || lastPiece.equals(key.as(Kind.LOG))) {
       return false;
     }
-    return manifests.entrySet().stream()
-        .filter(listed -> listed.getKey().generation() == key.generation() - 1)
-        .flatMap(listed -> read(listed.getKey(), listed.getValue()).stream())
-        .filter(previous -> history.includes(previous.mark()))
-        .findFirst()
-        .filter(previous -> previous.endOffset() < manifest.endOffset())
-        .isEmpty();
+    return previous(key, history).filter(it -> it.endOffset() < manifest.endOffset()).isEmpty();
+  }
+
+  /** The manifest of the generation before, unless a later leader has used that generation too. */
+  private Optional<Manifest> previous(ObjectKey manifest, History history) {
+    return manifests.keySet().stream()
+        .filter(key -> key.generation() == manifest.generation() - 1)
+        .filter(
+            key ->
+                Stream.concat(manifests.keySet().stream(), uploads.keySet().stream())
+                    .noneMatch(rival -> reusesGeneration(rival, key)))
+        .flatMap(key -> read(key, manifests.get(key)).stream())
+        .filter(it -> history.includes(it.mark()))
+        .findFirst();
   }
 
   private FoundPartition allPieces(ReadManifest read) {

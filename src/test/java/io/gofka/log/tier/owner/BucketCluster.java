@@ -286,11 +286,11 @@ final class BucketCluster {
     logs.put(it.id(), log.from(end - localRecords));
   }
 
-  /** Uploads the last piece again from the disk, which then keeps only {@link #localRecords}. */
-  void repairLastPiece(String topic) {
+  /** Uploads a piece again from the disk, which then keeps only {@link #localRecords}. */
+  void repair(String topic, Piece lost) {
     TopicImage it = image.topic(topic).orElseThrow();
     List<Piece> pieces = new ArrayList<>(content(folder(topic)).pieces());
-    Piece lost = pieces.removeLast();
+    int index = pieces.indexOf(lost);
     var key =
         new ObjectKey(
             lost.key().folder(),
@@ -299,10 +299,11 @@ final class BucketCluster {
             world.random().nextInt(),
             ObjectKey.Kind.LOG);
     ModelLog.Batch batch = log(it).from(lost.baseOffset()).batches().getFirst();
-    pieces.add(put(key, batch, pieces.stream().reduce((earlier, later) -> later)));
+    pieces.set(
+        index, put(key, batch, pieces.stream().limit(index).reduce((earlier, later) -> later)));
     byFolder.put(folder(topic), new Content(content(folder(topic)).manifest(), pieces));
     writeManifestAgain(topic);
-    logs.put(it.id(), log(it).from(lost.endOffset() - localRecords));
+    logs.put(it.id(), log(it).from(pointer(it).endOffset() - localRecords));
   }
 
   /** Raises the start offset, and writes a manifest without an upload. A piece has to remain. */

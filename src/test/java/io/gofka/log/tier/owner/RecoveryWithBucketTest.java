@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.ProducerIds;
 import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
@@ -701,17 +702,23 @@ class RecoveryWithBucketTest {
 
   /** Otherwise the leader uploads the lost piece again, and the folder stays its own. */
   @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void repairWithoutAManifestIsSparedIfItsRecordsHaveLeftTheDisks(int localRecords) {
-    original.localRecords = 1;
-    upload(original, "t", 1);
+  @CsvSource({"0, false", "0, true", "2, false"})
+  void repairWithoutAManifestIsSparedIfItsRecordsHaveLeftTheDisks(
+      int localRecords, boolean isCommittedManifestLost) {
+    original.localRecords = 2;
+    upload(original, "t", 2);
     export = original.image;
-    String folder = original.folder("t");
     original.abandon();
-    bucket.delete(original.content(folder).pieces().getLast().key().toString());
+    String folder = original.folder("t");
+    BucketCluster.Content committed = original.content(folder);
+    Piece lost = committed.pieces().get(2);
+    bucket.delete(lost.key().toString());
     original.localRecords = localRecords;
-    original.repairLastPiece("t");
+    original.repair("t", lost);
     bucket.delete(original.content(folder).manifest().toString());
+    if (isCommittedManifestLost) {
+      bucket.delete(committed.manifest().toString());
+    }
 
     assertEquals(
         localRecords == 0 ? List.of(folder) : List.of(),

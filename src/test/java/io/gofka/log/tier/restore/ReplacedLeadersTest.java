@@ -123,9 +123,11 @@ class ReplacedLeadersTest extends UploadedFolder {
   }
 
   /** A recovery compares this epoch with the logs that have survived. */
-  @Test
-  void partitionWithoutAReplacedUploadHasTheLeaderEpochOfItsLastBatch() {
+  @ParameterizedTest
+  @ValueSource(strings = {"META", "MANIFEST"})
+  void partitionWithoutAReplacedUploadHasTheLeaderEpochOfItsLastBatch(Kind lostOfFirstUpload) {
     replaceLeader(true);
+    bucket.delete(original.partitions.get(0).get(0).key().as(lostOfFirstUpload).toString());
     original.upload(0, 1);
     original.lose(Kind.MANIFEST, 2);
     original.lose(Kind.LOG, 2);
@@ -191,6 +193,29 @@ class ReplacedLeadersTest extends UploadedFolder {
     original.pieceRecords = records;
     original.putPiece(0, successorsPiece);
     original.lose(Kind.MANIFEST, 3);
+
+    assertEquals("0-20 of 1", taken(plan()));
+  }
+
+  /** The first leader's manifest ends at offset 15, and was never committed. */
+  @Test
+  void repairIsTakenAlthoughTheManifestOfAnEarlierReplacedLeaderEndsLower() {
+    original.round();
+    original.upload(0, 1);
+    original.pieceRecords = 5;
+    original.upload(0, 1);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = 10;
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 2);
+    original.lose(Kind.LOG, 2);
+    original.putPiece(0, 1);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
 
     assertEquals("0-20 of 1", taken(plan()));
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.system.KafkaClients;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.browser.PageCrawl.Names;
 import io.gofka.system.process.Await;
@@ -30,7 +31,6 @@ class DemoPagesIT {
           "/", "Every broker answers.",
           "/flow", "records a second.",
           "/events", "Drag the marker back",
-          "/topics", "13 topics receive",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",
@@ -61,12 +61,18 @@ class DemoPagesIT {
   }
 
   @Test
-  void eachPageOpens() {
+  void eachPageOpens() throws Exception {
     PAGES.forEach(
         (path, text) -> {
           BROWSER.open(page + path);
           BROWSER.see(text);
         });
+    try (var admin = KafkaClients.admin(demo.bootstrap())) {
+      // Another test creates this topic beside the demo's.
+      boolean hasReturns = admin.listTopics().names().get().contains("returns");
+      BROWSER.open(page + "/topics");
+      BROWSER.see((hasReturns ? 14 : 13) + " topics receive");
+    }
   }
 
   @Test

@@ -165,7 +165,7 @@ final class RecoveredHistory {
       isSpared |=
           (proof.logs().mayLackRecords() || proof.logs().mayHaveOtherBranch())
               && (taken.hasOtherUploads() || refuted.contains(topic.id()));
-      isSpared |= taken.hasOtherUploads() && lacksObjectsBefore(proof.logs(), taken.pointer());
+      isSpared |= found.hasPassedOverUploads() && lacksObjectsBefore(proof.logs(), taken.pointer());
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }

@@ -14,6 +14,7 @@ import io.gofka.log.tier.restore.BucketSearch;
 import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.log.tier.restore.History;
 import io.gofka.metadata.image.TierPointer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -98,7 +99,9 @@ class RestoredRepairsTest {
     runUntil(PutPiece.class, replaced);
     replaced.core.onGap(model.nowMs);
     ObjectKey repair = repairWithoutCommit(replaced);
-    assertEquals(8, TierObjects.manifest(model.objects(), repair).endOffset());
+    Piece piece = TierObjects.manifest(model.objects(), repair).pieces().getLast();
+    assertEquals(8, piece.endOffset());
+    ByteBuffer.wrap(model.bucket.get(piece.key().toString())).putLong(6); // Its first batch.
     return new GapRepairs(repair, repairAndLoseManifest(successor));
   }
 

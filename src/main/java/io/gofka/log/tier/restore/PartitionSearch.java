@@ -187,18 +187,21 @@ final class PartitionSearch {
     }
     Manifest cut = read.manifest().until(added.baseOffset());
     int lastEpoch =
-        stored.stream()
-            .filter(it -> !cut.pieces().isEmpty() && it.key().equals(last(cut.pieces()).key()))
-            .flatMap(it -> it.origin().stream())
-            .map(PieceOrigin::lastEpoch)
-            .findAny()
-            .or(
-                () ->
-                    previous(read.key(), history)
-                        .filter(it -> it.endOffset() == cut.endOffset())
-                        .map(Manifest::lastEpoch))
+        Optional.of(cut.pieces())
+            .filter(pieces -> !pieces.isEmpty())
+            .flatMap(pieces -> lastEpochOf(last(pieces), stored, read.key(), history))
             .orElse(cut.lastEpoch());
     return new ReadManifest(read.key(), cut.withLastEpoch(lastEpoch), read.writtenMs(), false);
+  }
+
+  private Optional<Integer> lastEpochOf(
+      Piece piece, List<StoredPiece> stored, ObjectKey nextManifest, History history) {
+    return stored.stream()
+        .filter(it -> it.key().equals(piece.key()))
+        .flatMap(it -> it.origin().stream())
+        .map(PieceOrigin::lastEpoch)
+        .findAny()
+        .or(() -> previous(history).lastEpochOf(piece, nextManifest));
   }
 
   private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {
@@ -273,7 +276,7 @@ final class PartitionSearch {
               listed.getKey(),
               manifest.get(),
               listed.getValue().modifiedTimestampMs(),
-              isRepair(listed.getKey(), manifest.get(), history));
+              previous(history).isRepair(listed.getKey(), manifest.get()));
       if (newest == null || next.round() > newest.round()) {
         hasOtherHistory |= newest != null;
         newest = next;
@@ -293,32 +296,12 @@ final class PartitionSearch {
     return Optional.ofNullable(newest);
   }
 
-  /**
-   * A repair's manifest doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 may add
-   * offsets in a repair, which only the previous manifest shows.
-   */
-  private boolean isRepair(ObjectKey key, Manifest manifest, History history) {
-    if (manifest.pieces().isEmpty()) {
-      return false;
-    }
-    ObjectKey lastPiece = last(manifest.pieces()).key();
-    if (lastPiece.generation() != key.generation() || lastPiece.equals(key.as(Kind.LOG))) {
-      return false;
-    }
-    return previous(key, history).filter(it -> it.endOffset() < manifest.endOffset()).isEmpty();
-  }
-
-  /** The manifest of the generation before, unless a later leader has used that generation too. */
-  private Optional<Manifest> previous(ObjectKey manifest, History history) {
-    return manifests.keySet().stream()
-        .filter(key -> key.generation() == manifest.generation() - 1)
-        .filter(
-            key ->
-                Stream.concat(manifests.keySet().stream(), uploads.keySet().stream())
-                    .noneMatch(rival -> reusesGeneration(rival, key)))
-        .flatMap(key -> read(key, manifests.get(key)).stream())
-        .filter(it -> history.includes(it.mark()))
-        .findFirst();
+  private PreviousManifests previous(History history) {
+    return new PreviousManifests(
+        search,
+        history,
+        Stream.concat(manifests.keySet().stream(), uploads.keySet().stream()).toList(),
+        key -> read(key, manifests.get(key)));
   }
 
   private FoundPartition allPieces(ReadManifest read) {
@@ -393,7 +376,8 @@ final class PartitionSearch {
   }
 
   private Replacements replacements(List<StoredPiece> stored, History history) {
-    List<StoredPiece> own = stored.stream().filter(it -> history.includes(it.mark())).toList();
+    List<Upload> own =
+        stored.stream().filter(it -> history.includes(it.mark())).map(Upload::of).toList();
     Set<ObjectKey> withMeta = stored.stream().map(StoredPiece::key).collect(Collectors.toSet());
     return new Replacements(
         own,

@@ -1,6 +1,5 @@
 package io.gofka.log.tier.restore;
 
-import io.gofka.log.tier.StoredPiece;
 import io.gofka.log.tier.format.ObjectKey;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,12 +9,12 @@ import java.util.stream.Stream;
  * leader's last upload may never have been committed. After an unclean election, the next leader
  * has other records at its offsets.
  *
- * @param pieces those of the history, also those whose batches are lost
+ * @param uploads the history's uploads with a readable meta, even if their batches are lost
  * @param withoutMeta the uploads and damaged manifests whose history no readable object tells
  * @param isOnlyHistory whether the bucket shows no copy of the cluster, whose generations and
  *     leader epochs would prove nothing
  */
-record Replacements(List<StoredPiece> pieces, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
+record Replacements(List<Upload> uploads, List<ObjectKey> withoutMeta, boolean isOnlyHistory) {
   /** A later leader uses a generation again only if it was never committed. */
   boolean wasNeverCommitted(Upload upload) {
     return ofLaterLeaders(upload).anyMatch(it -> reusesGeneration(it.key(), upload.key()));
@@ -37,7 +36,7 @@ record Replacements(List<StoredPiece> pieces, List<ObjectKey> withoutMeta, boole
   }
 
   private Stream<Upload> ofLaterLeaders(Upload upload) {
-    return pieces.stream().map(Upload::of).filter(it -> it.isOfLaterLeaderThan(upload));
+    return uploads.stream().filter(it -> it.isOfLaterLeaderThan(upload));
   }
 
   /** Also true if the later leader may be that of a copy. */
@@ -52,7 +51,7 @@ record Replacements(List<StoredPiece> pieces, List<ObjectKey> withoutMeta, boole
   /** A leader begins the next generation only after its commit. */
   private boolean isCommitted(Upload upload) {
     return isOnlyHistory
-        && Stream.concat(pieces.stream().map(StoredPiece::key), withoutMeta.stream())
+        && Stream.concat(uploads.stream().map(Upload::key), withoutMeta.stream())
             .anyMatch(
                 key ->
                     key.leaderEpoch() == upload.key().leaderEpoch()

@@ -198,8 +198,9 @@ class ReplacedLeadersTest extends UploadedFolder {
   }
 
   /** The first leader's manifest ends at offset 15, and was never committed. */
-  @Test
-  void repairIsTakenAlthoughTheManifestOfAnEarlierReplacedLeaderEndsLower() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repairIsTakenAlthoughTheManifestOfAnEarlierReplacedLeaderEndsLower(boolean isMetaLost) {
     original.round();
     original.upload(0, 1);
     original.pieceRecords = 5;
@@ -210,6 +211,9 @@ class ReplacedLeadersTest extends UploadedFolder {
     original.putPiece(0, 1);
     original.lose(Kind.MANIFEST, 2);
     original.lose(Kind.LOG, 2);
+    if (isMetaLost) {
+      original.lose(Kind.META, 2);
+    }
     original.putPiece(0, 1);
     original.generations[0]--;
     original.leaderEpoch++;
@@ -218,6 +222,54 @@ class ReplacedLeadersTest extends UploadedFolder {
     original.lose(Kind.LOG, 3);
 
     assertEquals("0-20 of 1", taken(plan()));
+  }
+
+  /** Two replaced leaders have uploaded. Nothing remains of the committed offsets 10 to 19. */
+  @Test
+  void manifestOfAnEarlierReplacedLeaderTellsNoLastEpoch() {
+    original.round();
+    original.upload(0, 2);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, 1);
+    List.of(Kind.values()).forEach(kind -> original.lose(kind, 2));
+    original.upload(0, 1);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.putPiece(0, 2);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
+
+    assertEquals(20, original.whole().pointer().endOffset());
+    assertEquals(-1, original.whole().pointer().lastEpoch());
+  }
+
+  /**
+   * Offsets 10 to 19 are committed, lost and compacted away. A replaced leader of release 0.4.0 has
+   * covered them with an upload whose records are 20 to 29.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void uploadOfACopyDoesNotHideThatARepairAddsRecords(boolean hasCopysManifest) {
+    Uploader copy = startCopy();
+    copy.leaderEpoch += 5;
+    copy.upload(0, 1);
+    if (!hasCopysManifest) {
+      copy.lose(Kind.MANIFEST, 2);
+    }
+    original.round();
+    original.upload(0, 1);
+    original.lose(Kind.LOG, 2);
+    original.pieceRecords = 20;
+    original.repairGapLikeRelease040(20);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = 10;
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
+
+    assertEquals("0-10 of 1, 0-10 of 1", taken(plan(original.id())));
   }
 
   @Test

@@ -118,6 +118,15 @@ abstract class UploadedFolder {
       putManifest(partition, addsOffsets ? key.as(Kind.MANIFEST) : withOwnName(key));
     }
 
+    /** Replaces the last piece of partition 0 with a piece whose batches begin at this offset. */
+    void repairGapLikeRelease040(long firstOffset) {
+      putPiece(0, partitions.get(0).size() - 1);
+      ObjectKey key = key(0, generations[0], Kind.LOG);
+      bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(firstOffset).array());
+      lose(Kind.MANIFEST, generations[0]--);
+      putManifest(0);
+    }
+
     /** A manifest that adds no offsets. */
     void putManifest(int partition) {
       putManifest(partition, withOwnName(key(partition, generations[partition] + 1, Kind.LOG)));

@@ -7,6 +7,7 @@ import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.restore.BucketSearch;
 import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.log.tier.restore.History;
+import io.gofka.log.tier.restore.LastCopies;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.Lineage;
@@ -165,7 +166,7 @@ final class RecoveredHistory {
       isSpared |=
           (proof.logs().mayLackRecords() || proof.logs().mayHaveOtherBranch())
               && (taken.hasOtherUploads() || refuted.contains(topic.id()));
-      isSpared |= found.hasPassedOverUploads() && lacksObjectsBefore(proof.logs(), taken.pointer());
+      isSpared |= leavesOutLastCopy(content.folder(), index, proof.logs(), taken.pointer());
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }
@@ -186,18 +187,19 @@ final class RecoveredHistory {
             isSpared));
   }
 
-  /** No leader can upload such objects again. Without the manifest, any object may be lost. */
-  private boolean lacksObjectsBefore(SurvivingLogs logs, TierPointer pointer) {
-    List<Piece> listed = UploadedBatches.listedBy(search.bucket(), pointer).pieces();
-    if (listed.isEmpty()) {
-      return pointer.startOffset() < Math.min(pointer.endOffset(), logs.startOffset());
+  /** No leader can upload the records from before the logs again. */
+  private boolean leavesOutLastCopy(
+      String folder, int index, SurvivingLogs logs, TierPointer pointer) {
+    long end = Math.min(pointer.endOffset(), logs.startOffset());
+    if (!pointer.hasManifest() || pointer.startOffset() >= end) {
+      return false;
     }
-    List<Piece> onlyInBucket =
-        listed.stream()
-            .filter(piece -> piece.endOffset() > pointer.startOffset())
-            .filter(piece -> piece.baseOffset() < logs.startOffset())
-            .toList();
-    return !search.lost(onlyInBucket).isEmpty();
+    List<Piece> pieces = UploadedBatches.listedBy(search.bucket(), pointer).pieces();
+    if (pieces.isEmpty()) {
+      pieces = UploadedBatches.rebuilt(search.bucket(), pointer).pieces();
+    }
+    return new LastCopies(search, pieces, pointer.startOffset(), end)
+        .areLeftOutIn(ObjectKey.folderOf(folder, index));
   }
 
   private boolean hasLogs(TopicImage topic) {

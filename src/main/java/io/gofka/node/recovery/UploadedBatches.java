@@ -43,9 +43,11 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
 
   static UploadedBatches of(Bucket bucket, FoundPartition found) {
     TierPointer pointer = found.tierPointer();
-    if (!found.isManifestLost()) {
-      return listedBy(bucket, pointer);
-    }
+    return found.isManifestLost() ? rebuilt(bucket, pointer) : listedBy(bucket, pointer);
+  }
+
+  /** From the metas, as a leader does if the pointer's manifest is lost. */
+  static UploadedBatches rebuilt(Bucket bucket, TierPointer pointer) {
     var chain = new PieceChain(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow().folder());
     List<Piece> pieces = chain.of(pointer, mark -> false);
     return new UploadedBatches(

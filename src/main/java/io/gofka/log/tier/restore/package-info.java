@@ -17,7 +17,7 @@
  *   <li>The plan names the uploads that are {@linkplain PassedOver passed over} and may have
  *       offsets that the partition doesn't get. A restore deletes nothing in another cluster's
  *       folder. A recovery deletes nothing in a folder with such uploads if the logs may lack
- *       records, or if objects from before the logs are lost.
+ *       records. It also spares a folder with the {@linkplain LastCopies last copy} of records.
  *   <li>If all manifests are lost, the topic loses its settings, and gets unlimited retention.
  *   <li>Where a copy of the cluster has uploaded nothing to a partition, its history includes the
  *       original's uploads of the first minute after the copying.

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.ProducerIds;
 import io.gofka.log.tier.format.ObjectKey;
-import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
@@ -698,31 +697,6 @@ class RecoveryWithBucketTest {
     var tiered = plan.image().tiers().topic(export.topic("t").orElseThrow().id()).orElseThrow();
     assertEquals(committed.manifest().toString(), tiered.pointer(0).manifest());
     assertEquals(List.of(folder), findings(plan, Finding.BORROWED_FOLDERS));
-  }
-
-  /** Otherwise the leader uploads the lost piece again, and the folder stays its own. */
-  @ParameterizedTest
-  @CsvSource({"0, false", "0, true", "2, false"})
-  void repairWithoutAManifestIsSparedIfItsRecordsHaveLeftTheDisks(
-      int localRecords, boolean isCommittedManifestLost) {
-    original.localRecords = 2;
-    upload(original, "t", 2);
-    export = original.image;
-    original.abandon();
-    String folder = original.folder("t");
-    BucketCluster.Content committed = original.content(folder);
-    Piece lost = committed.pieces().get(2);
-    bucket.delete(lost.key().toString());
-    original.localRecords = localRecords;
-    original.repair("t", lost);
-    bucket.delete(original.content(folder).manifest().toString());
-    if (isCommittedManifestLost) {
-      bucket.delete(committed.manifest().toString());
-    }
-
-    assertEquals(
-        localRecords == 0 ? List.of(folder) : List.of(),
-        findings(recovery().plan(), Finding.BORROWED_FOLDERS));
   }
 
   /** The node that wasn't restored has its earlier records only in the bucket. */

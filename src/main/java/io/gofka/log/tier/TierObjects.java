@@ -9,6 +9,7 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -63,6 +64,18 @@ public final class TierObjects {
   public static boolean isLost(Throwable failure) {
     return failure instanceof DamagedObjectException
         || (failure instanceof BucketException refused && refused.isMissingObject());
+  }
+
+  /** Empty if an object is missing, damaged or too short. */
+  public static <T> Optional<T> unlessLost(Supplier<T> get) {
+    try {
+      return Optional.of(get.get());
+    } catch (ApiException | BucketException failure) {
+      if (isLost(failure) || (failure instanceof BucketException it && it.isShortObject())) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
   }
 
   private static <T> T checked(Bucket bucket, Supplier<T> decode) {

@@ -166,7 +166,7 @@ final class RecoveredHistory {
       isSpared |=
           (proof.logs().mayLackRecords() || proof.logs().mayHaveOtherBranch())
               && (taken.hasOtherUploads() || refuted.contains(topic.id()));
-      isSpared |= leavesOutLastCopy(content.folder(), index, proof.logs(), taken.pointer());
+      isSpared = isSpared || leavesOutLastCopy(content.folder(), found, proof, taken.pointer());
       if (evidence.source().topic(topic.id()).isEmpty()) {
         restoredEnds.add(restoredEndOffset(id, known, found, taken.pointer()));
       }
@@ -187,19 +187,24 @@ final class RecoveredHistory {
             isSpared));
   }
 
-  /** No leader can upload the records from before the logs again. */
+  /** A leader can upload only its log's records again, and drops a log that ends too early. */
   private boolean leavesOutLastCopy(
-      String folder, int index, SurvivingLogs logs, TierPointer pointer) {
-    long end = Math.min(pointer.endOffset(), logs.startOffset());
-    if (!pointer.hasManifest() || pointer.startOffset() >= end) {
+      String folder, FoundPartition found, PartitionProof proof, TierPointer taken) {
+    // Without any manifest, the taken pointer starts behind a first upload whose meta is lost.
+    long start = found.topic().isEmpty() ? proof.committed().startOffset() : taken.startOffset();
+    long end =
+        proof.logs().endOffset() < taken.endOffset()
+            ? taken.endOffset()
+            : Math.min(taken.endOffset(), proof.logs().startOffset());
+    if (!taken.hasManifest() || start >= end) {
       return false;
     }
-    List<Piece> pieces = UploadedBatches.listedBy(search.bucket(), pointer).pieces();
+    List<Piece> pieces = UploadedBatches.listedBy(search.bucket(), taken).pieces();
     if (pieces.isEmpty()) {
-      pieces = UploadedBatches.rebuilt(search.bucket(), pointer).pieces();
+      pieces = UploadedBatches.rebuilt(search.bucket(), taken).pieces();
     }
-    return new LastCopies(search, pieces, pointer.startOffset(), end)
-        .areLeftOutIn(ObjectKey.folderOf(folder, index));
+    return new LastCopies(search, pieces, start, end)
+        .areLeftOutIn(ObjectKey.folderOf(folder, found.index()));
   }
 
   private boolean hasLogs(TopicImage topic) {

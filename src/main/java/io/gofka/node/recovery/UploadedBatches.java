@@ -1,6 +1,7 @@
 package io.gofka.node.recovery;
 
-import io.gofka.common.ApiException;
+import static io.gofka.log.tier.TierObjects.unlessLost;
+
 import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
@@ -12,14 +13,12 @@ import io.gofka.log.tier.restore.FoundPartition;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
-import io.gofka.platform.bucket.BucketException;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
@@ -46,7 +45,7 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
     return found.isManifestLost() ? rebuilt(bucket, pointer) : listedBy(bucket, pointer);
   }
 
-  /** From the metas, as a leader does if the pointer's manifest is lost. */
+  /** From the metas, for a pointer whose manifest is lost. Trusts no mark. */
   static UploadedBatches rebuilt(Bucket bucket, TierPointer pointer) {
     var chain = new PieceChain(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow().folder());
     List<Piece> pieces = chain.of(pointer, mark -> false);
@@ -110,17 +109,5 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
     return (int) crc.getValue() == chunk.crc()
         ? Unpooled.wrappedBuffer(bytes)
         : Unpooled.EMPTY_BUFFER;
-  }
-
-  private static <T> Optional<T> unlessLost(Supplier<T> get) {
-    try {
-      return Optional.of(get.get());
-    } catch (ApiException | BucketException failure) {
-      if (TierObjects.isLost(failure)
-          || (failure instanceof BucketException it && it.isShortObject())) {
-        return Optional.empty();
-      }
-      throw failure;
-    }
   }
 }

@@ -1,12 +1,10 @@
 package io.gofka.log.tier.restore;
 
-import io.gofka.common.ApiException;
 import io.gofka.log.tier.StoredPiece;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
-import io.gofka.platform.bucket.BucketException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,19 +36,16 @@ public record LastCopies(BucketSearch search, List<Piece> taken, long startOffse
             .map(StoredPiece::piece)
             .filter(piece -> leftOut.contains(piece.key()))
             .toList();
-    boolean mayHaveAnyOffsets = withMeta.size() < leftOut.size();
-    return (mayHaveAnyOffsets && lackOffsets(present, startOffset, endOffset))
+    boolean hasUploadWithoutMeta = withMeta.size() < leftOut.size();
+    return (hasUploadWithoutMeta && lackOffsets(present, startOffset, endOffset))
         || withMeta.stream().anyMatch(upload -> fillsAHole(upload, present));
   }
 
-  /** Without the uploads that retention has removed. A repair is later than the lost piece. */
+  /** Retention has removed the uploads from before all taken pieces, unless the start is lost. */
   private Set<ObjectKey> leftOutUploads(String folder) {
+    boolean hasStart = taken.stream().anyMatch(piece -> piece.baseOffset() <= startOffset);
     long firstGeneration =
-        taken.stream()
-            .filter(piece -> piece.baseOffset() <= startOffset)
-            .mapToLong(piece -> piece.key().generation())
-            .min()
-            .orElse(0);
+        hasStart ? taken.stream().mapToLong(it -> it.key().generation()).min().orElseThrow() : 0;
     Set<ObjectKey> keys = new HashSet<>();
     search.objects(
         folder,
@@ -83,14 +78,6 @@ public record LastCopies(BucketSearch search, List<Piece> taken, long startOffse
 
   /** A listing doesn't show changed bytes. */
   private boolean hasReadableMeta(Piece piece) {
-    try {
-      TierObjects.meta(search.bucket(), piece);
-      return true;
-    } catch (ApiException | BucketException failure) {
-      if (!TierObjects.isLost(failure)) {
-        throw failure;
-      }
-      return false;
-    }
+    return TierObjects.unlessLost(() -> TierObjects.meta(search.bucket(), piece)).isPresent();
   }
 }

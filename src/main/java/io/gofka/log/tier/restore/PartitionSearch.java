@@ -201,7 +201,7 @@ final class PartitionSearch {
         .flatMap(it -> it.origin().stream())
         .map(PieceOrigin::lastEpoch)
         .findAny()
-        .or(() -> previous(history).lastEpochOf(piece, nextManifest));
+        .or(() -> previousManifests(history).lastEpochOf(piece, nextManifest));
   }
 
   private FoundPartition withProblems(FoundPartition found, List<String> passedOver) {
@@ -276,7 +276,7 @@ final class PartitionSearch {
               listed.getKey(),
               manifest.get(),
               listed.getValue().modifiedTimestampMs(),
-              previous(history).isRepair(listed.getKey(), manifest.get()));
+              previousManifests(history).isRepair(listed.getKey(), manifest.get()));
       if (newest == null || next.round() > newest.round()) {
         hasOtherHistory |= newest != null;
         newest = next;
@@ -296,7 +296,7 @@ final class PartitionSearch {
     return Optional.ofNullable(newest);
   }
 
-  private PreviousManifests previous(History history) {
+  private PreviousManifests previousManifests(History history) {
     return new PreviousManifests(
         search,
         history,

@@ -3,6 +3,7 @@ package io.gofka.log.tier.restore;
 import static io.gofka.log.tier.restore.Replacements.reusesGeneration;
 
 import io.gofka.log.tier.StoredPiece;
+import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
@@ -27,9 +28,9 @@ record PreviousManifests(
     Function<ObjectKey, Optional<Manifest>> reader) {
 
   /**
-   * Whether the manifest's upload only repeats offsets that were committed before. A repair's
-   * manifest doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 also use such a name if
-   * the leader has compacted the lost offsets away, and covers them with later records.
+   * Whether the manifest's upload only repeats offsets that were committed before. Such a manifest
+   * doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 also use another name if the
+   * leader has compacted the lost offsets away, and covers that gap with later records.
    */
   boolean isRepair(ObjectKey key, Manifest manifest) {
     if (manifest.pieces().isEmpty()) {
@@ -40,7 +41,7 @@ record PreviousManifests(
       return false;
     }
     return before(key)
-        .filter(it -> it.endOffset() < last.endOffset() && !hasBatchBefore(it.endOffset(), last))
+        .filter(it -> it.endOffset() < last.endOffset() && mayBeginWithGap(last))
         .isEmpty();
   }
 
@@ -51,13 +52,16 @@ record PreviousManifests(
         .map(Manifest::lastEpoch);
   }
 
-  private boolean hasBatchBefore(long offset, Piece piece) {
-    if (!search.lost(List.of(piece)).isEmpty()) {
-      return false;
-    }
-    ByteBuffer firstOffset = ByteBuffer.allocate(Long.BYTES);
-    search.bucket().get(piece.key().toString(), 0, firstOffset);
-    return firstOffset.getLong(0) < offset;
+  private boolean mayBeginWithGap(Piece piece) {
+    return TierObjects.unlessLost(() -> firstBatchOffset(piece))
+        .filter(offset -> offset == piece.baseOffset())
+        .isEmpty();
+  }
+
+  private long firstBatchOffset(Piece piece) {
+    ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
+    search.bucket().get(piece.key().toString(), 0, header);
+    return header.getLong(0);
   }
 
   /** Empty if a later leader of the history has used that generation again. */

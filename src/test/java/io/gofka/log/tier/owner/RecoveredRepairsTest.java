@@ -12,6 +12,7 @@ import io.gofka.simulation.World;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,11 +123,57 @@ class RecoveredRepairsTest {
 
   @ParameterizedTest
   @EnumSource
-  void repairOfACopyIsSpared(Loss loss) {
+  void repairWithoutAManifestIsSparedIfAllLogsAreLost(Loss loss) {
+    lose(loss);
+    repair(2);
+    bucket.delete(cluster.content(folder).manifest().toString());
+
+    assertSpared(true, new ModelRecovery(cluster, export, false).plan());
+  }
+
+  /** The partition then begins behind these batches. */
+  @Test
+  void firstUploadIsSparedIfItsMetaAndAllManifestsAreLost() {
+    cluster.upload("t", 100);
+    bucket.keys().stream().filter(key -> key.endsWith(".manifest")).forEach(bucket::delete);
+    bucket.delete(exported.pieces().getFirst().metaKey().toString());
+
+    assertSpared(true, new ModelRecovery(cluster, export, true).plan());
+  }
+
+  @Test
+  void expiredUploadsAndAnInterruptedUploadNeedNoSparing() {
+    cluster.upload("t", 3);
+    cluster.upload("t", 100);
+    bucket.delete(cluster.content(folder).manifest().toString());
+
+    assertSpared(false, new ModelRecovery(cluster, export, true).plan());
+  }
+
+  @Test
+  void repairIsSparedAlthoughTheFirstPieceIsOfALaterGeneration() {
+    BucketCluster copy = startCopy();
+    Piece last = exported.pieces().getLast();
+    copy.repair("t", last);
+    cluster.deleteRecords("t", 2);
+    repair(0);
+    bucket.delete(last.key().toString());
+
+    assertSpared(true, new ModelRecovery(cluster, cluster.image, true).plan());
+  }
+
+  private BucketCluster startCopy() {
     BucketCluster copy = cluster.copy();
     bucket.clusters.remove(copy);
     copy.start();
     passSeconds(200);
+    return copy;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void repairOfACopyIsSpared(Loss loss) {
+    BucketCluster copy = startCopy();
     cluster.localRecords = 0;
     cluster.upload("t", 100);
     lose(loss);

@@ -272,6 +272,30 @@ class ReplacedLeadersTest extends UploadedFolder {
     assertEquals("0-10 of 1, 0-10 of 1", taken(plan(original.id())));
   }
 
+  /** Offsets 10 to 19 are committed. An earlier replaced leader's manifest ends at offset 25. */
+  @Test
+  void laterEndOfAnEarlierReplacedLeaderDoesNotHideThatARepairAddsRecords() {
+    original.round();
+    original.upload(0, 1);
+    original.pieceRecords = 15;
+    original.upload(0, 1);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = 10;
+    original.putPiece(0, 1);
+    List.of(Kind.values()).forEach(kind -> original.lose(kind, 2));
+    original.pieceRecords = 20;
+    original.repairGapLikeRelease040(20);
+    original.generations[0]--;
+    original.leaderEpoch++;
+    original.pieceRecords = 10;
+    original.putPiece(0, 1);
+    original.lose(Kind.MANIFEST, 3);
+    original.lose(Kind.LOG, 3);
+
+    assertEquals("0-10 of 1", taken(plan()));
+  }
+
   @Test
   void remainsOfAnEarlierReplacedLeaderMakeNoUploadARepair() {
     replaceLeader(false);

@@ -78,8 +78,11 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +91,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka, and what real clients and tools tell them.
  */
 @InLongRuns
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AuthorizationIT {
   private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
@@ -109,6 +113,9 @@ class AuthorizationIT {
           List.of("WRITE TOPIC", "WRITE TRANSACTIONAL_ID"),
           "reader",
           List.of("READ TOPIC", "DESCRIBE_CONFIGS TOPIC", "DESCRIBE_CONFIGS CLUSTER"));
+
+  /** The table's refusals exceed the audit log's limit, which then leaves out other lines, too. */
+  private static final int BEFORE_THE_TABLE = 1;
 
   private static final String GOFKA = "127.0.0.1:" + Ports.free();
   private static final String KAFKA = "127.0.0.1:" + Ports.free();
@@ -305,6 +312,7 @@ class AuthorizationIT {
   }
 
   @Test
+  @Order(BEFORE_THE_TABLE)
   void javaClientsAndTheLogNameWhatIsRefused() throws Exception {
     Map<String, String> transactional = new HashMap<>(login("reader"));
     transactional.put("transactional.id", "billing");
@@ -339,6 +347,7 @@ class AuthorizationIT {
   }
 
   @Test
+  @Order(BEFORE_THE_TABLE)
   @Needs(Need.KCAT)
   void kcatAndTheLogNameWhatIsRefused() {
     String args =

@@ -125,9 +125,7 @@ public record StoredPiece(
 
   /** Empty if the first batch is damaged. */
   private static Optional<Long> firstOffset(Bucket bucket, ObjectKey key, PieceMeta meta) {
-    ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
-    bucket.get(key.toString(), 0, header);
-    return Optional.of(header.getLong(0))
+    return Optional.of(TierObjects.firstBatchOffset(bucket, key))
         .filter(offset -> offset >= 0 && offset < meta.chunks().get(0).endOffset());
   }
 }

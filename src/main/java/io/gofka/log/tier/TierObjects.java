@@ -39,6 +39,13 @@ public final class TierObjects {
     return checked(bucket, () -> PieceMeta.decode(piece, bytes.flip()));
   }
 
+  /** The base offset in the header of a piece's first batch, which no checksum covers. */
+  public static long firstBatchOffset(Bucket bucket, ObjectKey batches) {
+    ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
+    bucket.get(batches.toString(), 0, header);
+    return header.getLong(0);
+  }
+
   /** Gets one byte of the piece's batches. */
   static void checkSize(Bucket bucket, Piece piece) {
     long size = getStart(bucket, piece.key(), ByteBuffer.allocate(1));

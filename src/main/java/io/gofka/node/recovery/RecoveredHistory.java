@@ -187,10 +187,13 @@ final class RecoveredHistory {
             isSpared));
   }
 
-  /** A leader can upload only its log's records again, and drops a log that ends too early. */
+  /**
+   * A leader can upload only its log's records again, and drops a log that ends before the uploads
+   * do.
+   */
   private boolean leavesOutLastCopy(
       String folder, FoundPartition found, PartitionProof proof, TierPointer taken) {
-    // Without any manifest, the taken pointer starts behind a first upload whose meta is lost.
+    // If all manifests and the first upload's meta are lost, the pointer starts after that upload.
     long start = found.topic().isEmpty() ? proof.committed().startOffset() : taken.startOffset();
     long end =
         proof.logs().endOffset() < taken.endOffset()

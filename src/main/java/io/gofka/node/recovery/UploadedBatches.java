@@ -45,7 +45,10 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
     return found.isManifestLost() ? rebuilt(bucket, pointer) : listedBy(bucket, pointer);
   }
 
-  /** From the metas, for a pointer whose manifest is lost. Trusts no mark. */
+  /**
+   * From the metas, for a pointer whose manifest is lost. Takes a marked piece only if the pointer
+   * or the next piece names it.
+   */
   static UploadedBatches rebuilt(Bucket bucket, TierPointer pointer) {
     var chain = new PieceChain(bucket, ObjectKey.parse(pointer.manifest()).orElseThrow().folder());
     List<Piece> pieces = chain.of(pointer, mark -> false);

@@ -2,6 +2,7 @@ package io.gofka.log.tier.restore;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -164,6 +165,11 @@ public record BucketSearch(Bucket bucket) {
     return pieces.stream()
         .filter(piece -> missing.containsKey(piece.key()) || missing.containsKey(piece.metaKey()))
         .toList();
+  }
+
+  /** Gets the meta, because a listing doesn't show changed bytes. */
+  boolean hasReadableMeta(Piece piece) {
+    return TierObjects.unlessLost(() -> TierObjects.meta(bucket, piece)).isPresent();
   }
 
   void objects(String folder, BiConsumer<ObjectKey, Bucket.Entry> each) {

@@ -1,7 +1,6 @@
 package io.gofka.log.tier.restore;
 
 import io.gofka.log.tier.StoredPiece;
-import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
@@ -41,7 +40,7 @@ public record LastCopies(BucketSearch search, List<Piece> taken, long startOffse
         || withMeta.stream().anyMatch(upload -> fillsAHole(upload, present));
   }
 
-  /** Retention has removed the uploads from before all taken pieces, unless the start is lost. */
+  /** If a taken piece has the start offset, the uploads before all taken pieces have expired. */
   private Set<ObjectKey> leftOutUploads(String folder) {
     boolean hasStart = taken.stream().anyMatch(piece -> piece.baseOffset() <= startOffset);
     long firstGeneration =
@@ -63,7 +62,7 @@ public record LastCopies(BucketSearch search, List<Piece> taken, long startOffse
     long to = Math.min(endOffset, upload.endOffset());
     List<Piece> intact =
         present.stream()
-            .filter(piece -> sharedOffsets(piece, from, to) > 0 && hasReadableMeta(piece))
+            .filter(piece -> sharedOffsets(piece, from, to) > 0 && search.hasReadableMeta(piece))
             .toList();
     return lackOffsets(intact, from, to);
   }
@@ -74,10 +73,5 @@ public record LastCopies(BucketSearch search, List<Piece> taken, long startOffse
 
   private static long sharedOffsets(Piece piece, long from, long to) {
     return Math.max(0, Math.min(to, piece.endOffset()) - Math.max(from, piece.baseOffset()));
-  }
-
-  /** A listing doesn't show changed bytes. */
-  private boolean hasReadableMeta(Piece piece) {
-    return TierObjects.unlessLost(() -> TierObjects.meta(search.bucket(), piece)).isPresent();
   }
 }

@@ -157,7 +157,7 @@ final class PartitionSearch {
               ? List.of()
               : StoredPiece.readAll(search.bucket(), folder, generations::contains);
     }
-    found = withProblems(found, passedOver.sentences(found, lostListedPieces, stored, history));
+    found = withProblems(found, passedOver.sentences(found, this::isLost, stored, history));
     if (hasOtherHistory) {
       found = found.withOtherHistory();
     }
@@ -173,6 +173,10 @@ final class PartitionSearch {
                   + " had two writers: a replaced leader, or a copy of the cluster. No marks tell them apart, so the highest upload is taken.");
     }
     return found;
+  }
+
+  private boolean isLost(Piece listed) {
+    return lostListedPieces.contains(listed) || !search.hasReadableMeta(listed);
   }
 
   private List<StoredPiece> stored(PieceChain chain) {
@@ -298,10 +302,13 @@ final class PartitionSearch {
 
   private PreviousManifests previousManifests(History history) {
     return new PreviousManifests(
-        search,
-        history,
-        Stream.concat(manifests.keySet().stream(), uploads.keySet().stream()).toList(),
-        key -> read(key, manifests.get(key)));
+        search, history, this::keysOf, key -> read(key, manifests.get(key)));
+  }
+
+  private List<ObjectKey> keysOf(long generation) {
+    return Stream.concat(manifests.keySet().stream(), uploads.keySet().stream())
+        .filter(key -> key.generation() == generation)
+        .toList();
   }
 
   private FoundPartition allPieces(ReadManifest read) {

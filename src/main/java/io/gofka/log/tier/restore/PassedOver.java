@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,17 +54,17 @@ final class PassedOver {
   /**
    * A sentence for each upload; empty if nothing is passed over.
    *
-   * @param lost the manifest's pieces whose objects are lost
+   * @param isLost whether an object of a piece of the manifest is lost
    * @param stored of all histories, at least those of the {@link #unlistedGenerations}
    */
   List<String> sentences(
-      FoundPartition found, List<Piece> lost, List<StoredPiece> stored, History history) {
+      FoundPartition found, Predicate<Piece> isLost, List<StoredPiece> stored, History history) {
     List<String> all = new ArrayList<>();
     Stream<Piece> unlisted =
         stored.stream()
             .filter(it -> history.includes(it.mark()) && !listedKeys.contains(it.key()))
             .map(StoredPiece::piece)
-            .filter(piece -> hasMissingOffsets(piece, found, lost));
+            .filter(piece -> hasMissingOffsets(piece, found, isLost));
     // If the partition gets the manifest, another note tells what it lacks of the listed pieces.
     Stream<Piece> cutOff =
         listed.stream()
@@ -81,7 +82,7 @@ final class PassedOver {
     return Stream.concat(all.stream().limit(MAX_NAMED), Stream.of(more)).toList();
   }
 
-  private boolean hasMissingOffsets(Piece piece, FoundPartition found, List<Piece> lost) {
+  private boolean hasMissingOffsets(Piece piece, FoundPartition found, Predicate<Piece> isLost) {
     long start = Math.max(piece.baseOffset(), logStartOffset);
     long end = piece.endOffset();
     if (start >= end) {
@@ -90,7 +91,9 @@ final class PassedOver {
     return start < found.pointer().startOffset()
         || end > found.pointer().endOffset()
         || (!found.isManifestLost()
-            && lost.stream().anyMatch(it -> it.baseOffset() < end && start < it.endOffset()));
+            && listed.stream()
+                .filter(it -> it.baseOffset() < end && start < it.endOffset())
+                .anyMatch(isLost));
   }
 
   /**

@@ -9,28 +9,29 @@ import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.Mark;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * Tells what was committed before a manifest, from the manifest of the generation before. That
- * manifest may be a replaced leader's too, if all objects of its successor are lost. Blocks.
+ * manifest may be a replaced leader's, if the next leader's objects of that generation are lost.
+ * Blocks.
  *
- * @param keys of the partition's manifests and uploads
+ * @param keysOfGeneration of the partition's manifests and uploads
  * @param reader gives nothing for a lost manifest
  */
 record PreviousManifests(
     BucketSearch search,
     History history,
-    List<ObjectKey> keys,
+    LongFunction<List<ObjectKey>> keysOfGeneration,
     Function<ObjectKey, Optional<Manifest>> reader) {
 
   /**
    * Whether the manifest's upload only repeats offsets that were committed before. Such a manifest
-   * doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 also use another name if the
-   * leader has compacted the lost offsets away, and covers that gap with later records.
+   * doesn't have the name of its upload. Releases 0.3.0 and 0.4.0 also use another name if
+   * compaction has removed the lost offsets, so that the upload contains later records.
    */
   boolean isRepair(ObjectKey key, Manifest manifest) {
     if (manifest.pieces().isEmpty()) {
@@ -53,21 +54,14 @@ record PreviousManifests(
   }
 
   private boolean mayBeginWithGap(Piece piece) {
-    return TierObjects.unlessLost(() -> firstBatchOffset(piece))
-        .filter(offset -> offset == piece.baseOffset())
+    return TierObjects.unlessLost(() -> TierObjects.firstBatchOffset(search.bucket(), piece.key()))
+        .filter(offset -> offset <= piece.baseOffset())
         .isEmpty();
-  }
-
-  private long firstBatchOffset(Piece piece) {
-    ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
-    search.bucket().get(piece.key().toString(), 0, header);
-    return header.getLong(0);
   }
 
   /** Empty if a later leader of the history has used that generation again. */
   private Optional<Manifest> before(ObjectKey manifest) {
-    List<ObjectKey> earlier =
-        keys.stream().filter(key -> key.generation() == manifest.generation() - 1).toList();
+    List<ObjectKey> earlier = keysOfGeneration.apply(manifest.generation() - 1);
     return earlier.stream()
         .filter(key -> key.kind() == Kind.MANIFEST)
         .filter(key -> earlier.stream().noneMatch(it -> reusesGeneration(it, key) && !isOfCopy(it)))

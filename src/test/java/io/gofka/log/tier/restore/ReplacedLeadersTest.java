@@ -197,10 +197,14 @@ class ReplacedLeadersTest extends UploadedFolder {
     assertEquals("0-20 of 1", taken(plan()));
   }
 
-  /** The first leader's manifest ends at offset 15, and was never committed. */
+  /**
+   * The first leader's manifest ends at offset 15, and was never committed. The repair's first
+   * batch begins before offset 10 if the log start offset is inside that batch.
+   */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void repairIsTakenAlthoughTheManifestOfAnEarlierReplacedLeaderEndsLower(boolean isMetaLost) {
+  @CsvSource({"false, 10", "true, 10", "true, 8"})
+  void repairIsTakenAlthoughTheManifestOfAnEarlierReplacedLeaderEndsLower(
+      boolean isMetaLost, long firstBatchOffset) {
     original.round();
     original.upload(0, 1);
     original.pieceRecords = 5;
@@ -215,6 +219,7 @@ class ReplacedLeadersTest extends UploadedFolder {
       original.lose(Kind.META, 2);
     }
     original.putPiece(0, 1);
+    original.setFirstBatchOffset(firstBatchOffset);
     original.generations[0]--;
     original.leaderEpoch++;
     original.putPiece(0, 1);

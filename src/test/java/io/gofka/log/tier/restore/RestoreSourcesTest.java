@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ApiException;
 import io.gofka.log.tier.format.LoanKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.Mark;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
@@ -101,6 +103,28 @@ class RestoreSourcesTest extends UploadedFolder {
     original.lose(Kind.MANIFEST, 1, 2, 3, 4);
     assertEquals("20-40 of 1", taken(plan()));
     assertHas("has only offsets 20 to 39", plan().described().notes());
+  }
+
+  /** A listing shows a missing meta, but no changed bytes. */
+  @ParameterizedTest
+  @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
+  void repairWithoutAManifestIsNamedIfTheMetaOfTheListedPieceIsLost(
+      boolean isChanged, int laterUploads) {
+    original.round();
+    original.upload(0, 3);
+    Piece repaired = original.allPieces.get(1);
+    if (isChanged) {
+      bucket.put(repaired.metaKey().toString(), new byte[repaired.metaBytes()]);
+    } else {
+      original.lose(Kind.META, 2);
+    }
+    original.putPiece(0, 1);
+    original.upload(0, laterUploads);
+    original.lose(Kind.MANIFEST, 4, 5);
+
+    assertHas(
+        original.key(0, 4, Kind.LOG) + " with offsets 10 to 19 is left out",
+        plan().described().notes());
   }
 
   @Test

@@ -121,10 +121,15 @@ abstract class UploadedFolder {
     /** Replaces the last piece of partition 0 with a piece whose batches begin at this offset. */
     void repairGapLikeRelease040(long firstOffset) {
       putPiece(0, partitions.get(0).size() - 1);
-      ObjectKey key = key(0, generations[0], Kind.LOG);
-      bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(firstOffset).array());
+      setFirstBatchOffset(firstOffset);
       lose(Kind.MANIFEST, generations[0]--);
       putManifest(0);
+    }
+
+    /** In the last upload of partition 0. */
+    void setFirstBatchOffset(long offset) {
+      ObjectKey key = key(0, generations[0], Kind.LOG);
+      bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(offset).array());
     }
 
     /** A manifest that adds no offsets. */

@@ -193,13 +193,20 @@ final class RecoveredHistory {
    */
   private boolean leavesOutLastCopy(
       String folder, FoundPartition found, PartitionProof proof, TierPointer taken) {
+    if (!taken.hasManifest()) {
+      return false;
+    }
+    boolean lacksManifests = found.topic().isEmpty();
     // If all manifests and the first upload's meta are lost, the pointer starts after that upload.
-    long start = found.topic().isEmpty() ? proof.committed().startOffset() : taken.startOffset();
+    long start =
+        lacksManifests && !UploadedBatches.rebuilt(search.bucket(), taken).beginsAtLogStart()
+            ? proof.committed().startOffset()
+            : taken.startOffset();
     long end =
         proof.logs().endOffset() < taken.endOffset()
             ? taken.endOffset()
             : Math.min(taken.endOffset(), proof.logs().startOffset());
-    if (!taken.hasManifest() || start >= end) {
+    if (start >= end) {
       return false;
     }
     List<Piece> pieces = UploadedBatches.listedBy(search.bucket(), taken).pieces();

@@ -62,6 +62,16 @@ record UploadedBatches(Bucket bucket, List<Piece> pieces, Optional<Mark> mark) {
             .map(PieceOrigin::mark));
   }
 
+  /** Whether the first piece's meta proves that the partition had no earlier records. */
+  boolean beginsAtLogStart() {
+    return pieces.stream()
+        .findFirst()
+        .flatMap(first -> unlessLost(() -> TierObjects.meta(bucket, first)))
+        .flatMap(PieceMeta::origin)
+        .filter(origin -> origin.previous().isEmpty())
+        .isPresent();
+  }
+
   /** Whether the two have different batches at their last common offset. */
   boolean differFrom(UploadedBatches other) {
     long offset = Math.min(endOffset(), other.endOffset()) - 1;

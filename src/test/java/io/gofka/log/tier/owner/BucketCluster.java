@@ -257,6 +257,9 @@ final class BucketCluster {
       return;
     }
     String folder = folder(topic);
+    if (hasUploads(folder) && !content(folder).manifest().folder().startsWith(folder)) {
+      writeManifestAgain(topic); // As a leader does before its first upload to a new folder.
+    }
     TierPointer pointer = image.tiers().pointer(it.partition(0)).orElseThrow();
     var key =
         new ObjectKey(
@@ -323,7 +326,7 @@ final class BucketCluster {
     Content last = content(folder(topic));
     var key =
         new ObjectKey(
-            last.manifest().folder(),
+            folder(topic) + "/0",
             pointer.generation() + 1,
             it.partitions().get(0).leaderEpoch(),
             world.random().nextInt(),

@@ -3,6 +3,7 @@ package io.gofka.log.tier.owner;
 import static io.gofka.log.tier.owner.ModelRecovery.findings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.recovery.Finding;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A recovery spares a folder if it leaves out a repair that is the last copy of its records. The
@@ -34,6 +36,7 @@ class RecoveredRepairsTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);
   private final BucketCluster cluster = new BucketCluster(bucket, "original");
+  private ClusterImage exportWithoutUploads;
   private ClusterImage export;
   private String folder;
   private BucketCluster.Content exported;
@@ -43,6 +46,7 @@ class RecoveredRepairsTest {
   void uploadAndExport() {
     cluster.create("t");
     passSeconds(10);
+    exportWithoutUploads = cluster.image;
     cluster.localRecords = 2;
     IntStream.range(0, 4).forEach(_ -> cluster.upload("t", 100));
     export = cluster.image;
@@ -132,13 +136,62 @@ class RecoveredRepairsTest {
   }
 
   /** The partition then begins behind these batches. */
-  @Test
-  void firstUploadIsSparedIfItsMetaAndAllManifestsAreLost() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void firstUploadIsSparedIfItsMetaAndAllManifestsAreLost(boolean hasExportUploads) {
     cluster.upload("t", 100);
-    bucket.keys().stream().filter(key -> key.endsWith(".manifest")).forEach(bucket::delete);
+    deleteManifests();
     bucket.delete(exported.pieces().getFirst().metaKey().toString());
 
-    assertSpared(true, new ModelRecovery(cluster, export, true).plan());
+    ClusterImage metadata = hasExportUploads ? export : exportWithoutUploads;
+    assertSpared(true, new ModelRecovery(cluster, metadata, true).plan());
+  }
+
+  /** Leaves what a topic has that begins at offset 4, and has had no upload before. */
+  @Test
+  void repeatedFirstUploadWithoutAManifestNeedsNoSparing() {
+    bucket.uploads().forEach(bucket::delete);
+    cluster.upload("t", 1);
+    deleteManifests();
+    ObjectKey upload = cluster.content(folder).pieces().getLast().key();
+    putBatchesWithoutMeta(upload, upload.generation());
+
+    RecoveryPlan plan = new ModelRecovery(cluster, exportWithoutUploads, true).plan();
+    assertEquals(
+        4, plan.image().tiers().topics().values().iterator().next().pointer(0).startOffset());
+    assertSpared(false, plan);
+  }
+
+  @Test
+  void repairOfABorrowedPieceIsSparedIfItsMetaAndAllManifestsAreLost() {
+    var borrower = new BucketCluster(bucket, "other");
+    bucket.clusters.remove(borrower);
+    borrower.create("unrelated");
+    passSeconds(10);
+    ClusterImage beforeRestore = borrower.image;
+    borrower.restore("t", cluster, folder);
+    borrower.upload("t", 100);
+    folder = borrower.folder("t");
+    lose(Loss.MISSING_BATCHES);
+    ObjectKey upload = borrower.content(folder).pieces().getLast().key();
+    putBatchesWithoutMeta(upload, upload.generation() - 1);
+    deleteManifests();
+
+    assertSpared(true, new ModelRecovery(borrower, beforeRestore, true).plan());
+  }
+
+  /** In the folder of this upload, and by the same leader. */
+  private void putBatchesWithoutMeta(ObjectKey upload, long generation) {
+    var key =
+        new ObjectKey(
+            upload.folder(), generation, upload.leaderEpoch(), ~upload.random(), upload.kind());
+    bucket.put(key.toString(), bucket.bytes(upload.toString()));
+  }
+
+  private void deleteManifests() {
+    bucket.keys().stream()
+        .filter(key -> key.startsWith(folder) && key.endsWith(".manifest"))
+        .forEach(bucket::delete);
   }
 
   @Test

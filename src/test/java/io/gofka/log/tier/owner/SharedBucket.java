@@ -1,11 +1,9 @@
 package io.gofka.log.tier.owner;
 
-import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.platform.bucket.Bucket.Depth;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.simulation.World;
-import io.gofka.streams.query.Page;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

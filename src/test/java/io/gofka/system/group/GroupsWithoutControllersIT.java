@@ -65,6 +65,12 @@ class GroupsWithoutControllersIT {
     return http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode();
   }
 
+  /** A broker may also have missed the controllers for a moment during a slow start. */
+  private static boolean missesControllers(Broker broker) {
+    String log = broker.log();
+    return log.lastIndexOf(ALONE) > log.lastIndexOf(") is active");
+  }
+
   private static List<Broker> brokers(Cluster cluster) {
     return List.of(
         cluster.node(Cluster.FIRST_BROKER_ID),
@@ -113,7 +119,7 @@ class GroupsWithoutControllersIT {
       Broker alone = cluster.node(coordinator);
       List<Broker> others = cluster.nodes().stream().filter(node -> node != alone).toList();
       others.forEach(Broker::pause);
-      Await.until("it misses the controllers", () -> alone.log().contains(ALONE));
+      Await.until("it misses the controllers", () -> missesControllers(alone));
       assertEquals(503, readiness(alone));
       others.forEach(Broker::resume);
       assertEquals(5, committed(cluster, "kept", LIMIT));
@@ -139,7 +145,7 @@ class GroupsWithoutControllersIT {
 
         cluster.node(CONTROLLER).kill();
         for (Broker broker : brokers(cluster)) {
-          Await.until("a broker misses the controller", () -> broker.log().contains(ALONE));
+          Await.until("a broker misses the controller", () -> missesControllers(broker));
         }
         for (Broker broker : brokers(cluster)) {
           assertEquals(200, readiness(broker));

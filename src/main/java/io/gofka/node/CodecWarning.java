@@ -28,7 +28,7 @@ public final class CodecWarning {
     return failures.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "This broker refuses records that are compressed with %s. Their native libraries need a temporary folder that is writable and not mounted with noexec, which %s isn't. Name another folder with KAFKA_OPTS=-Djava.io.tmpdir=FOLDER."
+            "This broker refuses records that are compressed with %s. A native library needs a temporary folder that is writable and not mounted with noexec, which %s isn't. Name another folder with KAFKA_OPTS=-Djava.io.tmpdir=FOLDER."
                 .formatted(String.join(" or ", failures), folder));
   }
 

@@ -135,7 +135,7 @@ class ImageIT {
 
   @Test
   @InLongRuns
-  void jarAloneSaysOnceThatItCannotLoadTwoCodecs() throws IOException {
+  void jarAloneSaysOnceThatItCannotLoadZstdAndServesTheOtherCodecs() throws IOException {
     Container node =
         node(
             engine.image(),
@@ -144,14 +144,15 @@ class ImageIT {
             "--env=JAVA_HOME=/opt/gofka/java",
             "--env=KAFKA_HEAP_OPTS=-Xmx128m");
     node.output("gofka topics create codecs");
-    for (String codec : List.of("snappy", "zstd")) {
-      String refusal = engine.outputOnHost("! " + produce(codec) + " 2>&1");
-      assertTrue(refusal.contains("Unsupported compression type"), refusal);
-    }
-    engine.outputOnHost(produce("lz4"));
+    String refusal = engine.outputOnHost("! " + produce("zstd") + " 2>&1");
+    assertTrue(refusal.contains("Unsupported compression type"), refusal);
+    List.of("snappy", "lz4").forEach(codec -> engine.outputOnHost(produce(codec)));
+    assertEquals(
+        engine.outputOnHost("seq -f %0100.0f 100; seq -f %0100.0f 100"),
+        engine.outputOnHost(kcat + " -C -e -q -t codecs"));
     List<String> lines = node.log().lines().filter(it -> it.contains("UnsatisfiedLink")).toList();
     assertEquals(1, lines.size(), node::log);
-    assertTrue(lines.get(0).matches(".* WARN .*snappy.* or zstd.*java.io.tmpdir.*"), node::log);
+    assertTrue(lines.get(0).matches(".* WARN .* with zstd .*java.io.tmpdir.*"), node::log);
   }
 
   @Test

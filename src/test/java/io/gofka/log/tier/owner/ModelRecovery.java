@@ -10,6 +10,7 @@ import io.gofka.common.HostPort;
 import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceOrigin;
@@ -211,7 +212,8 @@ record ModelRecovery(
       boolean isDistrusted = choices.distrusted().contains(folder);
       if ((isDistrusted || !keepsLogs)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
-        assertSparedWithoutGap(tiers, topic, folder);
+        assertSpared(tiers, folder);
+        assertNoAvoidableGap(plan, topic);
         if (!isDistrusted && cluster.hasUploads(folder)) {
           tiers.pointer(topic.partition(0)).ifPresent(it -> assertHasRecords(topic, it));
         }
@@ -239,15 +241,33 @@ record ModelRecovery(
     cluster.continueFrom(plan.image(), kept);
   }
 
-  private void assertSparedWithoutGap(TiersImage tiers, TopicImage topic, String folder) {
+  private static void assertSpared(TiersImage tiers, String folder) {
     assertFalse(
         tiers.deletedFolders().containsKey(folder)
             || tiers.topics().values().stream().anyMatch(it -> it.folder().equals(folder)),
         folder + " is not spared");
-    tiers
+  }
+
+  /** After a copy's claim has removed the cluster's marks, nothing shows which uploads are own. */
+  private void assertNoAvoidableGap(RecoveryPlan plan, TopicImage topic) {
+    long start = log(topic).startOffset();
+    plan.image()
+        .tiers()
         .pointer(topic.partition(0))
+        .filter(pointer -> pointer.nextOffset() < start)
         .ifPresent(
-            it -> assertTrue(it.nextOffset() >= log(topic).startOffset(), it + " leaves a gap"));
+            pointer -> {
+              assertFalse(hasMarkInTheBucket(), pointer + " leaves a gap");
+              String note = topic.partition(0) + ": Offsets before " + start + " can't be read.";
+              assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
+            });
+  }
+
+  private boolean hasMarkInTheBucket() {
+    return cluster.bucket.keys().stream()
+        .filter(key -> key.startsWith(MarkObject.prefix(cluster.image.clusterId())))
+        .flatMap(key -> MarkObject.parse(key).stream())
+        .anyMatch(cluster.image.tiers()::isOwn);
   }
 
   private void assertOwn(TopicImage topic, TierPointer pointer) {

@@ -179,8 +179,8 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
     boolean adjoins = false;
     boolean differs = false;
     for (FoundPartition found : content.uploaded()) {
-      SurvivingLogs logs =
-          evidence.logs().apply(new TopicIdPartition(topic.id(), topic.name(), found.index()));
+      var partition = new TopicIdPartition(topic.id(), topic.name(), found.index());
+      SurvivingLogs logs = evidence.logs().apply(partition);
       var batches = UploadedBatches.of(bucket, found);
       for (FirstBatch local : logs.firstBatches()) {
         Optional<Long> crc = batches.crcAt(local.offset());
@@ -194,9 +194,16 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
       differs |=
           logs.contradicts(pointer)
               || logs.hasEpochBelow(firstEpoch)
-              || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
+              || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset())
+              || differFromKnownUploads(partition, batches);
     }
     boolean isRefused = distrusted.contains(content.folder()) && !isProvenByTime(topic, content);
     return adjoins && !differs && !isRefused ? Fit.OFFSETS : Fit.NONE;
+  }
+
+  /** Another topic may have had the name until an earlier recovery brought this topic back. */
+  private boolean differFromKnownUploads(TopicIdPartition partition, UploadedBatches batches) {
+    return evidence.image().tiers().pointer(partition).stream()
+        .anyMatch(known -> batches.differFrom(UploadedBatches.listedBy(bucket, known)));
   }
 }

@@ -202,19 +202,19 @@ record ModelRecovery(
     return RecoveryFiles.inspection("inspection", RecoveryFiles.encode(node));
   }
 
-  /** Every uploaded record is back, or is in a folder that the plan names and spares. */
+  /** Every uploaded record can be read, or is in a folder that the plan names and spares. */
   void judgeAndCarryOut(RecoveryPlan plan) {
     TiersImage tiers = plan.image().tiers();
     Map<String, Content> kept = new HashMap<>();
     for (TopicImage topic : cluster.image.topicsByName().values()) {
       String folder = cluster.folder(topic.name());
       tiers.topic(topic.id()).ifPresent(it -> assertOwn(topic, it.pointer(0)));
-      boolean isDistrusted = choices.distrusted().contains(folder);
-      if ((isDistrusted || !keepsLogs)
+      boolean mayLeaveOutUploads = choices.distrusted().contains(folder) || hasLostItsMarks();
+      if ((mayLeaveOutUploads || !keepsLogs)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
         assertSpared(tiers, folder);
         assertNoAvoidableGap(plan, topic);
-        if (!isDistrusted && cluster.hasUploads(folder)) {
+        if (!mayLeaveOutUploads && cluster.hasUploads(folder)) {
           tiers.pointer(topic.partition(0)).ifPresent(it -> assertHasRecords(topic, it));
         }
         continue;
@@ -248,7 +248,6 @@ record ModelRecovery(
         folder + " is not spared");
   }
 
-  /** After a copy's claim has removed the cluster's marks, nothing shows which uploads are own. */
   private void assertNoAvoidableGap(RecoveryPlan plan, TopicImage topic) {
     long start = log(topic).startOffset();
     plan.image()
@@ -257,17 +256,20 @@ record ModelRecovery(
         .filter(pointer -> pointer.nextOffset() < start)
         .ifPresent(
             pointer -> {
-              assertFalse(hasMarkInTheBucket(), pointer + " leaves a gap");
+              assertTrue(hasLostItsMarks(), pointer + " leaves a gap");
               String note = topic.partition(0) + ": Offsets before " + start + " can't be read.";
               assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
             });
   }
 
-  private boolean hasMarkInTheBucket() {
-    return cluster.bucket.keys().stream()
-        .filter(key -> key.startsWith(MarkObject.prefix(cluster.image.clusterId())))
-        .flatMap(key -> MarkObject.parse(key).stream())
-        .anyMatch(cluster.image.tiers()::isOwn);
+  /** After a copy's claim, nothing shows which uploads since the export are this cluster's. */
+  private boolean hasLostItsMarks() {
+    List<Mark> marks =
+        cluster.bucket.keys().stream()
+            .filter(key -> key.startsWith(MarkObject.prefix(cluster.image.clusterId())))
+            .flatMap(key -> MarkObject.parse(key).stream())
+            .toList();
+    return !marks.isEmpty() && marks.stream().noneMatch(cluster.image.tiers()::isOwn);
   }
 
   private void assertOwn(TopicImage topic, TierPointer pointer) {
@@ -294,7 +296,9 @@ record ModelRecovery(
   private void assertNamed(RecoveryPlan plan, TopicImage topic) {
     long start = log(topic).startOffset();
     assertTrue(
-        log(topic).batches().isEmpty() || start >= cluster.pointer(topic).endOffset(),
+        log(topic).batches().isEmpty()
+            || start >= cluster.pointer(topic).endOffset()
+            || hasLostItsMarks(),
         "a batch proves the folder of " + topic.name());
     assertTrue(
         start == 0
@@ -314,7 +318,8 @@ record ModelRecovery(
     assertOwn(topic, pointer);
     Content recovered = content(topic, pointer);
     for (Piece own : cluster.content(cluster.folder(topic.name())).pieces()) {
-      if (own.baseOffset() >= cluster.pointer(topic).startOffset()) {
+      if (own.baseOffset() >= cluster.pointer(topic).startOffset()
+          && !isInTheLogAfter(pointer, topic, own)) {
         Piece found =
             recovered.pieces().stream()
                 .filter(
@@ -330,6 +335,13 @@ record ModelRecovery(
       }
     }
     return recovered;
+  }
+
+  /** Consumers then read the record from the log, and the leader uploads the record again. */
+  private boolean isInTheLogAfter(TierPointer pointer, TopicImage topic, Piece piece) {
+    return piece.baseOffset() >= pointer.nextOffset()
+        && log(topic).startOffset() <= pointer.nextOffset()
+        && log(topic).has(cluster.bucket.bytes(piece.key().toString()));
   }
 
   /** Like a leader, this makes the manifest of an interrupted upload. */

@@ -783,6 +783,22 @@ class RecoveryWithBucketTest {
   }
 
   @Test
+  void topicThatARecoveryBroughtBackDoesNotGetTheRecordsOfALaterNamesake() {
+    String folder = original.folder("t");
+    original.delete("t");
+    original.create("t");
+    passSeconds(200);
+    upload(original, "t", 2);
+    original.delete("t");
+    original.continueFrom(recovery().plan().image(), Map.of(folder, original.content(folder)));
+    passSeconds(10);
+
+    recover();
+
+    assertEquals(folder, original.folder("t"));
+  }
+
+  @Test
   void planWithoutTheBucketNamesThePartitionsAndSparesDeletedFolders() {
     String folder = original.folder("t");
     original.delete("t");

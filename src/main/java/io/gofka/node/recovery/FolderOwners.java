@@ -195,15 +195,20 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
           logs.contradicts(pointer)
               || logs.hasEpochBelow(firstEpoch)
               || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset())
-              || differFromKnownUploads(partition, batches);
+              || differFromKnownUploads(partition, logs, batches);
     }
     boolean isRefused = distrusted.contains(content.folder()) && !isProvenByTime(topic, content);
     return adjoins && !differs && !isRefused ? Fit.OFFSETS : Fit.NONE;
   }
 
-  /** Another topic may have had the name until an earlier recovery brought this topic back. */
-  private boolean differFromKnownUploads(TopicIdPartition partition, UploadedBatches batches) {
+  /**
+   * Another topic may have had the name until an earlier recovery brought this topic back. Known
+   * uploads that the logs don't continue prove nothing: an unclean election may have replaced them.
+   */
+  private boolean differFromKnownUploads(
+      TopicIdPartition partition, SurvivingLogs logs, UploadedBatches batches) {
     return evidence.image().tiers().pointer(partition).stream()
+        .filter(known -> known.nextOffset() == logs.startOffset() && !logs.contradicts(known))
         .anyMatch(known -> batches.differFrom(UploadedBatches.listedBy(bucket, known)));
   }
 }

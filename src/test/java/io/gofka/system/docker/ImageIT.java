@@ -151,8 +151,10 @@ class ImageIT {
         engine.outputOnHost("seq -f %0100.0f 100; seq -f %0100.0f 100"),
         engine.outputOnHost(kcat + " -C -e -q -t codecs"));
     List<String> lines = node.log().lines().filter(it -> it.contains("UnsatisfiedLink")).toList();
-    assertEquals(1, lines.size(), node::log);
+    assertEquals(2, lines.size(), node::log);
     assertTrue(lines.get(0).matches(".* WARN .* with zstd .*java.io.tmpdir.*"), node::log);
+    // The library of snappy says itself why it falls back on Java code.
+    assertTrue(lines.get(1).contains("libsnappyjava.so"), node::log);
   }
 
   @Test

@@ -201,6 +201,14 @@ final class BucketCluster {
     return owner(2).claim();
   }
 
+  /** Returns to earlier metadata, whose topic of this name gets the log that the topic has now. */
+  void returnWithLog(String topic, ClusterImage earlier) {
+    UUID id = earlier.topic(topic).orElseThrow().id();
+    logs.put(id, log(image.topic(topic).orElseThrow()));
+    stop();
+    image = earlier;
+  }
+
   // ---- what users do
 
   void create(String topic) {

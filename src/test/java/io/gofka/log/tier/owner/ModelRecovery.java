@@ -257,12 +257,20 @@ record ModelRecovery(
         .ifPresent(
             pointer -> {
               assertTrue(hasLostItsMarks(), pointer + " leaves a gap");
+              export
+                  .tiers()
+                  .pointer(topic.partition(0))
+                  .ifPresent(
+                      known ->
+                          assertTrue(
+                              pointer.nextOffset() >= known.nextOffset(),
+                              pointer + " ends before the export's " + known));
               String note = topic.partition(0) + ": Offsets before " + start + " can't be read.";
               assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
             });
   }
 
-  /** After a copy's claim, nothing shows which uploads since the export are this cluster's. */
+  /** After a copy's claim, the export alone may not show which uploads are this cluster's. */
   private boolean hasLostItsMarks() {
     List<Mark> marks =
         cluster.bucket.keys().stream()

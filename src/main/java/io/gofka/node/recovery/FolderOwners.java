@@ -148,14 +148,28 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
 
   /** No other topic has had the name since this topic was created. */
   boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
+    if (!isNew(topic)) { // Such a topic gets only a folder from after the metadata.
+      return !content.uploaded().stream().allMatch(found -> repeatsLostUploads(topic, found));
+    }
     long createdMs =
         IntStream.range(0, topic.partitions().size())
             .mapToObj(index -> evidence.logs().apply(topic.partition(index)))
             .flatMap(logs -> logs.chosen().stream())
             .mapToLong(InspectedLog::createdMs)
             .reduce(Long.MAX_VALUE, Math::min);
-    return !isNew(topic) // Such a topic gets only a folder from after the metadata.
-        || content.uploaded().stream().anyMatch(found -> found.pieces().uploadedMs() > createdMs);
+    return content.uploaded().stream().anyMatch(found -> found.pieces().uploadedMs() > createdMs);
+  }
+
+  /** Whether only known uploads that are gone could {@linkplain #differFromKnownUploads differ}. */
+  private boolean repeatsLostUploads(TopicImage topic, FoundPartition found) {
+    long end = found.tierPointer().nextOffset();
+    return evidence
+        .image()
+        .tiers()
+        .pointer(new TopicIdPartition(topic.id(), topic.name(), found.index()))
+        .filter(known -> known.hasManifest() && end <= known.nextOffset())
+        .filter(known -> UploadedBatches.listedBy(bucket, known).crcAt(end - 1).isEmpty())
+        .isPresent();
   }
 
   private boolean isNew(TopicImage topic) {

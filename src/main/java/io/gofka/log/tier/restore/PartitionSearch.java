@@ -49,6 +49,13 @@ final class PartitionSearch {
       return roundOf(manifest.mark());
     }
 
+    /** A copy of the cluster uploads only with marks of its own runs. */
+    boolean isRetryOf(ReadManifest other) {
+      return key.generation() == other.key.generation()
+          && key.leaderEpoch() == other.key.leaderEpoch()
+          && manifest.mark().map(Mark::run).equals(other.manifest.mark().map(Mark::run));
+    }
+
     Upload upload() {
       List<Piece> pieces = manifest.pieces();
       boolean hasAdded = !pieces.isEmpty() && last(pieces).key().generation() == key.generation();
@@ -282,7 +289,7 @@ final class PartitionSearch {
               listed.getValue().modifiedTimestampMs(),
               previousManifests(history).isRepair(listed.getKey(), manifest.get()));
       if (newest == null || next.round() > newest.round()) {
-        hasOtherHistory |= newest != null;
+        hasOtherHistory |= newest != null && !next.isRetryOf(newest);
         newest = next;
       }
       if (newest.manifest().mark().filter(history::mayShare).isEmpty()

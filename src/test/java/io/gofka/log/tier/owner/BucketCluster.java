@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
@@ -15,6 +16,7 @@ import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
@@ -456,6 +458,14 @@ final class BucketCluster {
         .forEach(it -> known.put(it.folder(), it.pointer(0).startOffset()));
     return startOffsets.entrySet().stream()
         .anyMatch(it -> it.getValue() > known.getOrDefault(it.getKey(), 0L));
+  }
+
+  /** Of all clusters with this id. */
+  List<Mark> marksInTheBucket() {
+    return bucket.keys().stream()
+        .filter(key -> key.startsWith(MarkObject.prefix(image.clusterId())))
+        .flatMap(key -> MarkObject.parse(key).stream())
+        .toList();
   }
 
   boolean isRunning() {

@@ -229,9 +229,15 @@ public class CopiesSimulationTest {
       }
     }
 
-    /** A restored topic's folder has the uploads of the topic that was deleted. */
+    /**
+     * A restored topic's folder has the uploads of the topic that was deleted. A recovered cluster
+     * takes a delayed mark from before its recovery for a copy's.
+     */
     private boolean mayHaveOthersUploads(BucketCluster cluster) {
-      return hasCopies || !cluster.image.tiers().restored().isEmpty();
+      return hasCopies
+          || !cluster.image.tiers().restored().isEmpty()
+          || (recovered.contains(cluster)
+              && !cluster.marksInTheBucket().stream().allMatch(cluster.image.tiers()::isOwn));
     }
 
     /**

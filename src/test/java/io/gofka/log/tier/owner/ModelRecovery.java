@@ -10,7 +10,6 @@ import io.gofka.common.HostPort;
 import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
-import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceOrigin;
@@ -272,11 +271,7 @@ record ModelRecovery(
 
   /** After a copy's claim, the export alone may not show which uploads are this cluster's. */
   private boolean hasLostItsMarks() {
-    List<Mark> marks =
-        cluster.bucket.keys().stream()
-            .filter(key -> key.startsWith(MarkObject.prefix(cluster.image.clusterId())))
-            .flatMap(key -> MarkObject.parse(key).stream())
-            .toList();
+    List<Mark> marks = cluster.marksInTheBucket();
     return !marks.isEmpty() && marks.stream().noneMatch(cluster.image.tiers()::isOwn);
   }
 

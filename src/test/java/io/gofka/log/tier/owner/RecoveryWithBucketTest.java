@@ -783,37 +783,6 @@ class RecoveryWithBucketTest {
   }
 
   @Test
-  void topicThatARecoveryBroughtBackDoesNotGetTheRecordsOfALaterNamesake() {
-    String folder = original.folder("t");
-    original.delete("t");
-    original.create("t");
-    passSeconds(200);
-    upload(original, "t", 2);
-    original.delete("t");
-    original.continueFrom(recovery().plan().image(), Map.of(folder, original.content(folder)));
-    passSeconds(10);
-
-    recover();
-
-    assertEquals(folder, original.folder("t"));
-  }
-
-  /** Uploads that end beyond the log's start are what an unclean election leaves in a folder. */
-  @Test
-  void replacedUploadsThatTheExportKnowsDoNotRefuseATopicItsLaterFolder() {
-    upload(original, "t", 2);
-    export = original.image;
-    original.delete("t");
-    original.create("t");
-    passSeconds(200);
-    upload(original, "t", 3);
-    String later = original.folder("t");
-    original.returnWithLog("t", export);
-
-    assertEquals(List.of("t: " + later), findings(recovery().plan(), Finding.CHANGED_FOLDERS));
-  }
-
-  @Test
   void planWithoutTheBucketNamesThePartitionsAndSparesDeletedFolders() {
     String folder = original.folder("t");
     original.delete("t");

@@ -1,0 +1,97 @@
+package io.gofka.log.tier.owner;
+
+import static io.gofka.log.tier.owner.ModelRecovery.findings;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.recovery.Finding;
+import io.gofka.metadata.recovery.RecoveryException;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * A recovery chooses between the folder that the export knows, which has the offsets 0 to 3, and a
+ * later folder with the same topic name and other records.
+ */
+@ExtendWith(QuietLogs.class)
+class RecoveredNamesakesTest {
+  private final World world = new World(1, false, 5_000_000);
+  private final SharedBucket bucket = new SharedBucket(world);
+  private final BucketCluster cluster = new BucketCluster(bucket, "original");
+  private ModelRecovery recovery;
+  private ClusterImage export;
+  private String known;
+  private String later;
+
+  @BeforeEach
+  void exportAndCreateTheTopicAgain() {
+    cluster.create("t");
+    passSeconds(10);
+    upload(4);
+    export = cluster.image;
+    recovery = new ModelRecovery(cluster, export, true);
+    known = cluster.folder("t");
+    cluster.delete("t");
+    cluster.create("t");
+    later = cluster.folder("t");
+    passSeconds(200);
+  }
+
+  private void passSeconds(long seconds) {
+    world.runUntil(world.nowMicros() + seconds * World.SECONDS);
+  }
+
+  private void upload(int records) {
+    IntStream.range(0, records).forEach(_ -> cluster.upload("t", 100));
+  }
+
+  /** The later topic gets as many records, and is deleted. A recovery brings the first back. */
+  private void bringBackTheExportedTopic() {
+    upload(4);
+    cluster.delete("t");
+    cluster.continueFrom(recovery.plan().image(), Map.of(known, cluster.content(known)));
+    passSeconds(10);
+    cluster.write("t");
+  }
+
+  private static List<String> changedFolders(ModelRecovery recovery) {
+    return findings(recovery.plan(), Finding.CHANGED_FOLDERS);
+  }
+
+  @Test
+  void secondRecoveryKeepsTheKnownFolder() {
+    bringBackTheExportedTopic();
+
+    assertEquals(List.of(), changedFolders(recovery));
+  }
+
+  @Test
+  void secondRecoveryAsksIfTheKnownUploadsAreGone() {
+    bringBackTheExportedTopic();
+    cluster.abandon();
+    cluster.content(known).keys().forEach(bucket::delete);
+
+    String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
+
+    assertTrue(question.contains(later + " fits only by its name and offsets"), question);
+    assertEquals(List.of(), changedFolders(recovery.distrusting(later)));
+    assertEquals(List.of("t: " + later), changedFolders(recovery.trusting(later)));
+  }
+
+  /** As after an unclean election, when tiered storage is disabled and enabled again. */
+  @Test
+  void topicWhoseLogContinuesOnlyTheLaterFolderGetsThatFolder() {
+    upload(3);
+    cluster.returnWithLog("t", export);
+
+    assertEquals(List.of("t: " + later), changedFolders(recovery));
+  }
+}

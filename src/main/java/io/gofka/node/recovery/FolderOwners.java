@@ -149,7 +149,7 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
   /** No other topic has had the name since this topic was created. */
   boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
     if (!isNew(topic)) { // Such a topic gets only a folder from after the metadata.
-      return !content.uploaded().stream().allMatch(found -> repeatsLostUploads(topic, found));
+      return !content.uploaded().stream().allMatch(found -> repeatsOffsetsUnchecked(topic, found));
     }
     long createdMs =
         IntStream.range(0, topic.partitions().size())
@@ -160,15 +160,18 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
     return content.uploaded().stream().anyMatch(found -> found.pieces().uploadedMs() > createdMs);
   }
 
-  /** Whether only known uploads that are gone could {@linkplain #differFromKnownUploads differ}. */
-  private boolean repeatsLostUploads(TopicImage topic, FoundPartition found) {
+  /** Whether the metadata knows uploads of these offsets, but a batch to compare is gone. */
+  private boolean repeatsOffsetsUnchecked(TopicImage topic, FoundPartition found) {
     long end = found.tierPointer().nextOffset();
     return evidence
         .image()
         .tiers()
         .pointer(new TopicIdPartition(topic.id(), topic.name(), found.index()))
         .filter(known -> known.hasManifest() && end <= known.nextOffset())
-        .filter(known -> UploadedBatches.listedBy(bucket, known).crcAt(end - 1).isEmpty())
+        .filter(
+            known ->
+                UploadedBatches.listedBy(bucket, known).crcAt(end - 1).isEmpty()
+                    || UploadedBatches.of(bucket, found).crcAt(end - 1).isEmpty())
         .isPresent();
   }
 
@@ -221,8 +224,12 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
    */
   private boolean differFromKnownUploads(
       TopicIdPartition partition, SurvivingLogs logs, UploadedBatches batches) {
-    return evidence.image().tiers().pointer(partition).stream()
-        .filter(known -> known.nextOffset() == logs.startOffset() && !logs.contradicts(known))
-        .anyMatch(known -> batches.differFrom(UploadedBatches.listedBy(bucket, known)));
+    TierPointer pointer = evidence.image().tiers().pointer(partition).orElse(TierPointer.EMPTY);
+    var known = UploadedBatches.listedBy(bucket, pointer);
+    boolean isContinued =
+        (pointer.nextOffset() == logs.startOffset() && !logs.contradicts(pointer))
+            || logs.firstBatches().stream()
+                .anyMatch(local -> known.crcAt(local.offset()).equals(Optional.of(local.crc())));
+    return isContinued && batches.differFrom(known);
   }
 }

@@ -46,8 +46,13 @@ record PartitionProof(
   boolean confirmsRecords(FoundPartition found) {
     long end = found.tierPointer().endOffset();
     return end <= logs.startOffset()
-        ? !mayBeRivals(found)
+        ? !mayBeRivals(found) && !leavesGapBesideOtherUploads(found)
         : end <= logs.endOffset() && hasEqualBatch(logs, found).orElse(false);
+  }
+
+  /** The cluster has uploaded the gap, so the other uploads may be the cluster's own. */
+  private boolean leavesGapBesideOtherUploads(FoundPartition found) {
+    return found.hasOtherHistory() && found.tierPointer().endOffset() < logs.startOffset();
   }
 
   private boolean mayBeRivals(FoundPartition found) {
@@ -135,6 +140,9 @@ record PartitionProof(
           shared.get().round() < tiers.ownership().lastRound()
               ? Reason.NOT_COMMITTED
               : Reason.SHARED_MARK);
+    }
+    if (leavesGapBesideOtherUploads(found)) {
+      return Optional.of(Reason.SHARED_MARK);
     }
     return endsBeyondTheLogs(upload) ? Optional.of(Reason.NO_LOGS) : Optional.empty();
   }

@@ -173,8 +173,13 @@ public final class RecoverySearch {
     return history.earlierParts().takeWhile(it -> it.mayContinue(ofMetadata.lastMark()));
   }
 
+  /** The metadata's history is for a cluster whose later marks a claim has removed. */
   private String histories() {
-    return Stream.concat(continuing.stream().map(this::examine), earlierParts().stream())
+    return Stream.of(
+            continuing.stream().map(this::examine),
+            earlierParts().stream(),
+            Stream.of(ofMetadata).filter(it -> it.lastMark().round() > 0).map(this::examine))
+        .flatMap(histories -> histories)
         .map(RecoveredHistory::choice)
         .distinct()
         .collect(Collectors.joining(". Or ", "Choose ", "."));

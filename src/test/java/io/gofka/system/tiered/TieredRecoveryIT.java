@@ -99,7 +99,7 @@ class TieredRecoveryIT {
       assertRecords(original, "orders", 300);
       String question = plan(original, 1, file("old"));
       var choices = Pattern.compile("--history (\\d+-\\w+)").matcher(question).results().toList();
-      assertEquals(2, choices.size(), question);
+      assertEquals(3, choices.size(), question); // Of the copy, the original and the export.
       plan(original, 0, file("old"), "--history", choices.get(1).group(1));
       claimAndAwaitDeletions(original);
       upload(original, "orders", RECORDS.subList(300, 400), 400);

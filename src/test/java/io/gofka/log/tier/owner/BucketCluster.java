@@ -460,6 +460,22 @@ final class BucketCluster {
         .anyMatch(it -> it.getValue() > known.getOrDefault(it.getKey(), 0L));
   }
 
+  boolean hasOthersManifestIn(String folder) {
+    return bucket.keys().stream()
+        .anyMatch(
+            key ->
+                key.startsWith(folder) && key.endsWith(".manifest") && !ownManifests.contains(key));
+  }
+
+  /** Whether the folder has an upload of its last generation, or a later, without a commit. */
+  boolean endsWithInterruptedUpload(String folder) {
+    Set<String> needed = needed();
+    long generation = hasUploads(folder) ? content(folder).manifest().generation() : 0;
+    return bucket.uploads().stream()
+        .filter(key -> key.startsWith(folder) && !needed.contains(key))
+        .anyMatch(key -> ObjectKey.parse(key).orElseThrow().generation() >= generation);
+  }
+
   /** Of all clusters with this id. */
   List<Mark> marksInTheBucket() {
     return bucket.keys().stream()

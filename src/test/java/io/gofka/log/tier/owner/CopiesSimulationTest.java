@@ -216,7 +216,14 @@ public class CopiesSimulationTest {
         boolean mayBeRestart =
             (!recovery.keepsLogs() || recovery.cluster().hasDeletedSince(recovery.export()))
                 && question.getMessage().contains("from a later start");
-        assertTrue(mayBeRestart || mayHaveOthersUploads(recovery.cluster()), question::getMessage);
+        // An original could have made such an upload just after the cluster's copying.
+        boolean mayBeInterruptedUpload =
+            ModelRecovery.folderIn(question)
+                .filter(recovery.cluster()::endsWithInterruptedUpload)
+                .isPresent();
+        assertTrue(
+            mayBeRestart || mayBeInterruptedUpload || mayHaveOthersUploads(recovery.cluster()),
+            question::getMessage);
         recover(recovery.answering(question));
         return;
       }
@@ -230,14 +237,13 @@ public class CopiesSimulationTest {
     }
 
     /**
-     * A restored topic's folder has the uploads of the topic that was deleted. A recovered cluster
-     * takes a delayed mark from before its recovery for a copy's.
+     * A restored topic's folder has the uploads of the topic that was deleted. To a recovered
+     * cluster, delayed marks and left-out uploads from before its recovery look like a copy's.
      */
     private boolean mayHaveOthersUploads(BucketCluster cluster) {
       return hasCopies
           || !cluster.image.tiers().restored().isEmpty()
-          || (recovered.contains(cluster)
-              && !cluster.marksInTheBucket().stream().allMatch(cluster.image.tiers()::isOwn));
+          || recovered.contains(cluster);
     }
 
     /**

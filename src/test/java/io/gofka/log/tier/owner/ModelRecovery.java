@@ -45,7 +45,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -140,9 +139,9 @@ record ModelRecovery(
 
   /** The operator knows until when the cluster has run, and trusts a folder to see its plan. */
   ModelRecovery answering(RecoveryException question) {
-    Matcher folder = FOLDER.matcher(question.getMessage());
-    if (folder.find()) {
-      return trusting(folder.group(1));
+    Optional<String> folder = folderIn(question);
+    if (folder.isPresent()) {
+      return trusting(folder.get());
     }
     assertEquals(Optional.empty(), choices.historyId(), question::getMessage);
     Mark own =
@@ -158,6 +157,11 @@ record ModelRecovery(
             .orElseThrow(
                 () -> new AssertionError("the cluster's history is not offered", question));
     return choosing(own.toString());
+  }
+
+  /** The first folder that the question is about. */
+  static Optional<String> folderIn(RecoveryException question) {
+    return FOLDER.matcher(question.getMessage()).results().map(it -> it.group(1)).findFirst();
   }
 
   private ModelLog log(TopicImage topic) {
@@ -212,7 +216,7 @@ record ModelRecovery(
       if ((mayLeaveOutUploads || !keepsLogs)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
         assertSpared(tiers, folder);
-        assertNoAvoidableGap(plan, topic);
+        assertNoAvoidableGap(plan, topic, folder);
         if (!mayLeaveOutUploads && cluster.hasUploads(folder)) {
           tiers.pointer(topic.partition(0)).ifPresent(it -> assertHasRecords(topic, it));
         }
@@ -229,7 +233,13 @@ record ModelRecovery(
       }
       var reader =
           tiers.topics().values().stream().filter(it -> it.folder().equals(folder)).findAny();
-      if (reader.isPresent()) {
+      if (reader.isPresent() && !reader.get().pointer(0).hasManifest()) {
+        TierPointer pointer = reader.get().pointer(0);
+        assertTrue(
+            cluster.content(folder).pieces().stream()
+                .allMatch(piece -> isInTheLogAfter(pointer, topic, piece)),
+            folder + " has records that neither the pointer nor the log has");
+      } else if (reader.isPresent()) {
         kept.put(folder, assertHasRecords(topic, reader.get().pointer(0)));
       } else if (cluster.content(folder).manifest().folder().startsWith(folder)) {
         assertTrue(
@@ -247,26 +257,25 @@ record ModelRecovery(
         folder + " is not spared");
   }
 
-  private void assertNoAvoidableGap(RecoveryPlan plan, TopicImage topic) {
+  private void assertNoAvoidableGap(RecoveryPlan plan, TopicImage topic, String folder) {
+    var partition = topic.partition(0);
+    Optional<TierPointer> pointer = plan.image().tiers().pointer(partition);
+    long end = pointer.map(TierPointer::nextOffset).orElse(0L);
+    long knownEnd = export.tiers().pointer(partition).map(TierPointer::nextOffset).orElse(0L);
+    assertTrue(end >= knownEnd, pointer + " lacks uploads that the export knows");
     long start = log(topic).startOffset();
-    plan.image()
-        .tiers()
-        .pointer(topic.partition(0))
-        .filter(pointer -> pointer.nextOffset() < start)
-        .ifPresent(
-            pointer -> {
-              assertTrue(hasLostItsMarks(), pointer + " leaves a gap");
-              export
-                  .tiers()
-                  .pointer(topic.partition(0))
-                  .ifPresent(
-                      known ->
-                          assertTrue(
-                              pointer.nextOffset() >= known.nextOffset(),
-                              pointer + " ends before the export's " + known));
-              String note = topic.partition(0) + ": Offsets before " + start + " can't be read.";
-              assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
-            });
+    if (pointer.isPresent() && end < start) {
+      assertTrue(hasLostItsMarks() || isDistrustedAfterAClaim(folder), pointer + " leaves a gap");
+      String note = partition + ": Offsets before " + start + " can't be read.";
+      assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
+    }
+  }
+
+  /** The plan can't know that the only marks are this cluster's, and not those of its copy. */
+  private boolean isDistrustedAfterAClaim(String folder) {
+    return choices.distrusted().contains(folder)
+        && cluster.marksInTheBucket().stream().allMatch(cluster.image.tiers()::isOwn)
+        && cluster.hasOthersManifestIn(folder);
   }
 
   /** After a copy's claim, the export alone may not show which uploads are this cluster's. */

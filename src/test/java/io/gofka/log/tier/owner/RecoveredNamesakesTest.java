@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A recovery chooses between the folder that the export knows, which has the offsets 0 to 3, and a
@@ -26,6 +28,7 @@ class RecoveredNamesakesTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);
   private final BucketCluster cluster = new BucketCluster(bucket, "original");
+  private BucketCluster coldCopy;
   private ModelRecovery recovery;
   private ClusterImage export;
   private String known;
@@ -35,7 +38,10 @@ class RecoveredNamesakesTest {
   void exportAndCreateTheTopicAgain() {
     cluster.create("t");
     passSeconds(10);
+    cluster.localRecords = 1;
     upload(4);
+    cluster.localRecords = 0;
+    coldCopy = cluster.copy();
     export = cluster.image;
     recovery = new ModelRecovery(cluster, export, true);
     known = cluster.folder("t");
@@ -73,11 +79,22 @@ class RecoveredNamesakesTest {
     assertEquals(List.of(), changedFolders(recovery));
   }
 
+  /** The log of the cold copy begins at offset 3, where the later folder ends. */
   @Test
-  void secondRecoveryAsksIfTheKnownUploadsAreGone() {
+  void coldCopyKeepsTheKnownFolderThatHasItsFirstBatch() {
+    upload(3);
+
+    assertEquals(List.of(), changedFolders(new ModelRecovery(coldCopy, export, true)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void secondRecoveryAsksIfTheBatchesOfEitherFolderAreGone(boolean isKnownFolder) {
     bringBackTheExportedTopic();
-    cluster.abandon();
-    cluster.content(known).keys().forEach(bucket::delete);
+    bucket.clusters.clear(); // The bucket may now lose what the clusters need.
+    bucket.keys().stream()
+        .filter(key -> key.startsWith(isKnownFolder ? known : later) && key.endsWith(".log"))
+        .forEach(bucket::delete);
 
     String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
 

@@ -1,6 +1,7 @@
 package io.gofka.log.tier.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -160,6 +161,20 @@ class RestoreSourcesTest extends UploadedFolder {
 
     assertEquals("0-30 of 2, 0-20 of 1", taken(plan()));
     assertEquals(List.of(), plan().described().notes());
+  }
+
+  @Test
+  void leadersSecondAttemptInALaterRoundIsNoUploadOfACopy() {
+    original.round();
+    original.upload(0, 2);
+    original.generations[0]--;
+    original.partitions.get(0).removeLast();
+    original.round();
+    original.putManifest(0);
+    Uploader restarted = original.copy();
+    original.removeMark();
+
+    assertFalse(restarted.whole().hasOtherHistory());
   }
 
   @Test

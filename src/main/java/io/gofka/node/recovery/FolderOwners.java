@@ -32,9 +32,14 @@ import java.util.stream.IntStream;
  * created, tiered, deleted and restored. Manifests have a topic's name but not its id, so a topic
  * gets another folder only if its logs continue that folder. Blocks.
  *
+ * @param contents by folder, with the folders of all tiered topics
  * @param distrusted the folders that no topic gets without proof
  */
-record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
+record FolderOwners(
+    Bucket bucket,
+    Evidence evidence,
+    Map<String, FolderOwners.Content> contents,
+    Set<String> distrusted) {
 
   /** How a topic's logs continue a folder. */
   private enum Fit {
@@ -75,12 +80,8 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
     }
   }
 
-  /**
-   * By topic id.
-   *
-   * @param contents by folder, with the folders of all tiered topics
-   */
-  Map<UUID, Content> assign(Map<String, Content> contents) {
+  /** By topic id. */
+  Map<UUID, Content> assign() {
     Map<UUID, Content> assigned = new TreeMap<>();
     Map<String, UUID> owners = new HashMap<>();
     evidence
@@ -146,10 +147,15 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
         && hasUploadsFromItsLifetime(topic, content);
   }
 
-  /** No other topic has had the name since this topic was created. */
+  /**
+   * No other topic has had the name since this topic was created, unless the topic was deleted and
+   * came back with a recovery or a cold copy. Its known folder then reaches as far as its logs
+   * need.
+   */
   boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
     if (!isNew(topic)) { // Such a topic gets only a folder from after the metadata.
-      return !content.uploaded().stream().allMatch(found -> repeatsOffsetsUnchecked(topic, found));
+      return evidence.image().tiers().topic(topic.id()).stream()
+          .allMatch(known -> content.uploaded().stream().anyMatch(it -> continues(it, known)));
     }
     long createdMs =
         IntStream.range(0, topic.partitions().size())
@@ -160,19 +166,21 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
     return content.uploaded().stream().anyMatch(found -> found.pieces().uploadedMs() > createdMs);
   }
 
-  /** Whether the metadata knows uploads of these offsets, but a batch to compare is gone. */
-  private boolean repeatsOffsetsUnchecked(TopicImage topic, FoundPartition found) {
-    long end = found.tierPointer().nextOffset();
-    return evidence
-        .image()
-        .tiers()
-        .pointer(new TopicIdPartition(topic.id(), topic.name(), found.index()))
-        .filter(known -> known.hasManifest() && end <= known.nextOffset())
-        .filter(
-            known ->
-                UploadedBatches.listedBy(bucket, known).crcAt(end - 1).isEmpty()
-                    || UploadedBatches.of(bucket, found).crcAt(end - 1).isEmpty())
-        .isPresent();
+  /**
+   * Whether a partition has pieces of the known folder, ends after that folder does, or ends with a
+   * batch of that folder.
+   */
+  private boolean continues(FoundPartition later, TieredTopicImage known) {
+    int index = later.index();
+    FoundPartition earlier =
+        contents.get(known.folder()).partitions().getOrDefault(index, FoundPartition.none(index));
+    long end = later.tierPointer().nextOffset();
+    if (later.pieces().folders().contains(known.folder())
+        || end > Math.max(known.pointer(index).nextOffset(), earlier.tierPointer().nextOffset())) {
+      return true;
+    }
+    Optional<Long> crc = UploadedBatches.of(bucket, later).crcAt(end - 1);
+    return crc.isPresent() && crc.equals(UploadedBatches.of(bucket, earlier).crcAt(end - 1));
   }
 
   private boolean isNew(TopicImage topic) {
@@ -196,8 +204,8 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
     boolean adjoins = false;
     boolean differs = false;
     for (FoundPartition found : content.uploaded()) {
-      var partition = new TopicIdPartition(topic.id(), topic.name(), found.index());
-      SurvivingLogs logs = evidence.logs().apply(partition);
+      SurvivingLogs logs =
+          evidence.logs().apply(new TopicIdPartition(topic.id(), topic.name(), found.index()));
       var batches = UploadedBatches.of(bucket, found);
       for (FirstBatch local : logs.firstBatches()) {
         Optional<Long> crc = batches.crcAt(local.offset());
@@ -211,25 +219,9 @@ record FolderOwners(Bucket bucket, Evidence evidence, Set<String> distrusted) {
       differs |=
           logs.contradicts(pointer)
               || logs.hasEpochBelow(firstEpoch)
-              || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset())
-              || differFromKnownUploads(partition, logs, batches);
+              || (!logs.mayLackRecords() && logs.endOffset() < pointer.endOffset());
     }
     boolean isRefused = distrusted.contains(content.folder()) && !isProvenByTime(topic, content);
     return adjoins && !differs && !isRefused ? Fit.OFFSETS : Fit.NONE;
-  }
-
-  /**
-   * Another topic may have had the name until an earlier recovery brought this topic back. Known
-   * uploads that the logs don't continue prove nothing: an unclean election may have replaced them.
-   */
-  private boolean differFromKnownUploads(
-      TopicIdPartition partition, SurvivingLogs logs, UploadedBatches batches) {
-    TierPointer pointer = evidence.image().tiers().pointer(partition).orElse(TierPointer.EMPTY);
-    var known = UploadedBatches.listedBy(bucket, pointer);
-    boolean isContinued =
-        (pointer.nextOffset() == logs.startOffset() && !logs.contradicts(pointer))
-            || logs.firstBatches().stream()
-                .anyMatch(local -> known.crcAt(local.offset()).equals(Optional.of(local.crc())));
-    return isContinued && batches.differFrom(known);
   }
 }

@@ -20,8 +20,9 @@ import java.util.Optional;
  *
  * @param committed the pointer in the metadata
  * @param topicHasLogs false if the topic was deleted or empty, or all its replicas are lost
- * @param hasUnmarkedRival whether the partition also has uploads of a history that a claim has
- *     removed. That history may be this cluster's.
+ * @param hasRival whether the partition also has uploads of another history
+ * @param isOnlyMarked whether the bucket has the marks of only this history. A claim has then
+ *     removed the marks of a rival, which may be this cluster.
  */
 record PartitionProof(
     Bucket bucket,
@@ -30,7 +31,8 @@ record PartitionProof(
     TierPointer committed,
     SurvivingLogs logs,
     boolean topicHasLogs,
-    boolean hasUnmarkedRival) {
+    boolean hasRival,
+    boolean isOnlyMarked) {
 
   /** Whether the logs have other committed records at offsets of the upload. */
   boolean refutes(FoundPartition found) {
@@ -46,17 +48,18 @@ record PartitionProof(
   boolean confirmsRecords(FoundPartition found) {
     long end = found.tierPointer().endOffset();
     return end <= logs.startOffset()
-        ? !mayBeRivals(found) && !leavesGapBesideOtherUploads(found)
+        ? !mayBeRivals(found) && !leavesGapBesideARival(found)
         : end <= logs.endOffset() && hasEqualBatch(logs, found).orElse(false);
   }
 
-  /** The cluster has uploaded the gap, so the other uploads may be the cluster's own. */
-  private boolean leavesGapBesideOtherUploads(FoundPartition found) {
-    return found.hasOtherHistory() && found.tierPointer().endOffset() < logs.startOffset();
+  /** The cluster may have uploaded the records in the gap, so the rival may be this cluster. */
+  private boolean leavesGapBesideARival(FoundPartition found) {
+    return hasRival && found.tierPointer().nextOffset() < logs.startOffset();
   }
 
   private boolean mayBeRivals(FoundPartition found) {
-    return hasUnmarkedRival
+    return hasRival
+        && isOnlyMarked
         && UploadedBatches.of(bucket, found).mark().filter(tiers::isOwn).isEmpty();
   }
 
@@ -141,7 +144,7 @@ record PartitionProof(
               ? Reason.NOT_COMMITTED
               : Reason.SHARED_MARK);
     }
-    if (leavesGapBesideOtherUploads(found)) {
+    if (leavesGapBesideARival(found)) {
       return Optional.of(Reason.SHARED_MARK);
     }
     return endsBeyondTheLogs(upload) ? Optional.of(Reason.NO_LOGS) : Optional.empty();

@@ -87,7 +87,6 @@ final class RecoveredHistory {
     this.history = history;
     this.isOnlyMarked = isOnlyMarked;
     this.ofMetadata = History.knownTo(evidence.image().tiers());
-    this.owners = new FolderOwners(search.bucket(), evidence, distrusted);
     for (String folder : folders) {
       SortedMap<Integer, FoundPartition> found = new TreeMap<>();
       search
@@ -95,9 +94,8 @@ final class RecoveredHistory {
           .forEach(index -> found.put(index, search.wholePartition(folder, index, history)));
       contents.put(folder, new Content(folder, found));
     }
-    owners
-        .assign(contents)
-        .forEach((id, content) -> take(evidence.image().topicsById().get(id), content));
+    this.owners = new FolderOwners(search.bucket(), evidence, contents, distrusted);
+    owners.assign().forEach((id, content) -> take(evidence.image().topicsById().get(id), content));
   }
 
   /**
@@ -231,7 +229,8 @@ final class RecoveredHistory {
         known.pointer(id.partition()),
         evidence.logs().apply(id),
         topicHasLogs,
-        isOnlyMarked && last.hasOtherHistory());
+        last.hasOtherHistory(),
+        isOnlyMarked);
   }
 
   /** Keeps an upload with confirmed records if no earlier upload reaches the start of the logs. */
@@ -421,6 +420,7 @@ final class RecoveredHistory {
     long records = uploaded().mapToLong(FoundPartition::records).sum();
     long uploadedMs = uploaded().mapToLong(found -> found.pieces().uploadedMs()).max().orElse(-1);
     return history.choice(records, uploadedMs)
+        + (history.equals(ofMetadata) ? ", the metadata's history" : "")
         + ": "
         + misfits.entrySet().stream()
             .findFirst()

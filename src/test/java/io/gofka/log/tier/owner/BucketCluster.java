@@ -16,7 +16,6 @@ import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
-import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
@@ -85,6 +84,7 @@ final class BucketCluster {
 
   private final Map<UUID, ModelLog> logs = new HashMap<>();
   private final Map<UUID, Long> createdMs = new HashMap<>();
+  private boolean hasClaimed;
   private final World world;
   private final MetadataDecisions decisions;
   private final Map<Integer, OwnerProcess> brokers = new TreeMap<>();
@@ -119,6 +119,7 @@ final class BucketCluster {
     copy.createdMs.putAll(createdMs);
     copy.ownManifests.addAll(ownManifests);
     copy.localRecords = localRecords;
+    copy.hasClaimed = hasClaimed;
     return copy;
   }
 
@@ -200,6 +201,7 @@ final class BucketCluster {
   }
 
   Future<Void> claim() {
+    hasClaimed = true;
     return owner(2).claim();
   }
 
@@ -476,12 +478,17 @@ final class BucketCluster {
         .anyMatch(key -> ObjectKey.parse(key).orElseThrow().generation() >= generation);
   }
 
-  /** Of all clusters with this id. */
-  List<Mark> marksInTheBucket() {
-    return bucket.keys().stream()
+  /** Only the claim of another cluster with the same id removes a cluster's last mark. */
+  boolean hasLostItsLastMark() {
+    return bucket.allMarks.reversed().stream()
         .filter(key -> key.startsWith(MarkObject.prefix(image.clusterId())))
-        .flatMap(key -> MarkObject.parse(key).stream())
-        .toList();
+        .filter(key -> image.tiers().isOwn(MarkObject.parse(key).orElseThrow()))
+        .limit(1)
+        .anyMatch(key -> !bucket.keys().contains(key));
+  }
+
+  boolean hasClaimed() {
+    return hasClaimed;
   }
 
   boolean isRunning() {

@@ -212,7 +212,9 @@ record ModelRecovery(
     for (TopicImage topic : cluster.image.topicsByName().values()) {
       String folder = cluster.folder(topic.name());
       tiers.topic(topic.id()).ifPresent(it -> assertOwn(topic, it.pointer(0)));
-      boolean mayLeaveOutUploads = choices.distrusted().contains(folder) || hasLostItsMarks();
+      // After a copy's claim, the export alone may not show which uploads are this cluster's.
+      boolean mayLeaveOutUploads =
+          choices.distrusted().contains(folder) || cluster.hasLostItsLastMark();
       if ((mayLeaveOutUploads || !keepsLogs)
           && findings(plan, Finding.BORROWED_FOLDERS).contains(folder)) {
         assertSpared(tiers, folder);
@@ -265,7 +267,9 @@ record ModelRecovery(
     assertTrue(end >= knownEnd, pointer + " lacks uploads that the export knows");
     long start = log(topic).startOffset();
     if (pointer.isPresent() && end < start) {
-      assertTrue(hasLostItsMarks() || isDistrustedAfterAClaim(folder), pointer + " leaves a gap");
+      assertTrue(
+          cluster.hasLostItsLastMark() || isDistrustedAfterAClaim(folder),
+          pointer + " leaves a gap");
       String note = partition + ": Offsets before " + start + " can't be read.";
       assertTrue(findings(plan, Finding.BUCKET_NOTES).contains(note), note + " is missing");
     }
@@ -274,14 +278,8 @@ record ModelRecovery(
   /** The plan can't know that the only marks are this cluster's, and not those of its copy. */
   private boolean isDistrustedAfterAClaim(String folder) {
     return choices.distrusted().contains(folder)
-        && cluster.marksInTheBucket().stream().allMatch(cluster.image.tiers()::isOwn)
+        && cluster.hasClaimed()
         && cluster.hasOthersManifestIn(folder);
-  }
-
-  /** After a copy's claim, the export alone may not show which uploads are this cluster's. */
-  private boolean hasLostItsMarks() {
-    List<Mark> marks = cluster.marksInTheBucket();
-    return !marks.isEmpty() && marks.stream().noneMatch(cluster.image.tiers()::isOwn);
   }
 
   private void assertOwn(TopicImage topic, TierPointer pointer) {
@@ -310,7 +308,7 @@ record ModelRecovery(
     assertTrue(
         log(topic).batches().isEmpty()
             || start >= cluster.pointer(topic).endOffset()
-            || hasLostItsMarks(),
+            || cluster.hasLostItsLastMark(),
         "a batch proves the folder of " + topic.name());
     assertTrue(
         start == 0
@@ -374,6 +372,6 @@ record ModelRecovery(
               mark);
       bucket.put(key.toString(), manifest.encode(key));
     }
-    return new Content(key, TierObjects.manifest(bucket, key).pieces());
+    return new Content(key, TierObjects.manifest(bucket, key).until(pointer.endOffset()).pieces());
   }
 }

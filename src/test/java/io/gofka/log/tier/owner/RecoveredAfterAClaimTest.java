@@ -12,10 +12,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A copy of a cluster is recovered after the original's claim has removed the copy's marks. The
- * export is from the copying, and has the offsets 0 and 1. The original has then uploaded offset 2,
+ * export is from the copying, and has the offsets 0 and 1. The original has then uploaded 2 and 3,
  * and the copy has uploaded its own records at the offsets 2 to 4.
  */
 @ExtendWith(QuietLogs.class)
@@ -35,7 +37,7 @@ class RecoveredAfterAClaimTest {
     export = original.image;
     historyOfTheExport = export.tiers().ownership().lastMark().orElseThrow().toString();
     BucketCluster copy = original.copy();
-    upload(original, 1);
+    upload(original, 2);
     copy.start();
     passSeconds(200);
     upload(copy, 3);
@@ -56,27 +58,28 @@ class RecoveredAfterAClaimTest {
     passSeconds(10);
   }
 
-  private static void assertAsks(String words, ModelRecovery recovery) {
-    String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
-    assertTrue(question.contains(words), question);
-  }
-
   @Test
   void historyOfTheExportIsOffered() {
-    original.start();
-    passSeconds(200);
     upload(original, 5);
     claimInTheOriginal();
 
-    assertAsks("--history " + historyOfTheExport, recovery);
+    String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
+    String choice = "--history " + historyOfTheExport + " \\([^)]*\\), the metadata's history: ";
+    assertTrue(question.matches(".*" + choice + ".*"), question);
   }
 
-  @Test
-  void uploadBeforeAGapIsInDoubt() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void uploadsBeforeAGapAreInDoubt(boolean hasOnlyTheLastUploadOfTheCopy) {
     claimInTheOriginal();
+    bucket.clusters.clear(); // The bucket may now lose what the clusters need.
+    if (hasOnlyTheLastUploadOfTheCopy) {
+      bucket.uploads().stream().filter(key -> key.matches(".*/[34]-1-.*")).forEach(bucket::delete);
+    }
     ModelRecovery chosen = recovery.choosing(historyOfTheExport);
 
-    assertAsks("may end with the original's uploads", chosen);
+    String question = assertThrows(RecoveryException.class, chosen::plan).getMessage();
+    assertTrue(question.contains("may end with the original's uploads"), question);
     var partition = export.topic("t").orElseThrow().partition(0);
     assertEquals(
         export.tiers().pointer(partition),

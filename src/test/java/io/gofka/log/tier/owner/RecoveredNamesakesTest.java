@@ -30,6 +30,7 @@ class RecoveredNamesakesTest {
   private final BucketCluster cluster = new BucketCluster(bucket, "original");
   private BucketCluster coldCopy;
   private ModelRecovery recovery;
+  private ClusterImage earlierExport;
   private ClusterImage export;
   private String known;
   private String later;
@@ -39,7 +40,9 @@ class RecoveredNamesakesTest {
     cluster.create("t");
     passSeconds(10);
     cluster.localRecords = 1;
-    upload(4);
+    upload(2);
+    earlierExport = cluster.image;
+    upload(2);
     cluster.localRecords = 0;
     coldCopy = cluster.copy();
     export = cluster.image;
@@ -72,19 +75,18 @@ class RecoveredNamesakesTest {
     return findings(recovery.plan(), Finding.CHANGED_FOLDERS);
   }
 
-  @Test
-  void secondRecoveryKeepsTheKnownFolder() {
-    bringBackTheExportedTopic();
-
-    assertEquals(List.of(), changedFolders(recovery));
+  private void assertOperatorChooses(ModelRecovery recovery) {
+    String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
+    assertTrue(question.contains(later + " fits only by its name and offsets"), question);
+    assertEquals(List.of(), changedFolders(recovery.distrusting(later)));
+    assertEquals(List.of("t: " + later), changedFolders(recovery.trusting(later)));
   }
 
-  /** The log of the cold copy begins at offset 3, where the later folder ends. */
   @Test
-  void coldCopyKeepsTheKnownFolderThatHasItsFirstBatch() {
-    upload(3);
+  void secondRecoveryAsks() {
+    bringBackTheExportedTopic();
 
-    assertEquals(List.of(), changedFolders(new ModelRecovery(coldCopy, export, true)));
+    assertOperatorChooses(recovery);
   }
 
   @ParameterizedTest
@@ -96,17 +98,27 @@ class RecoveredNamesakesTest {
         .filter(key -> key.startsWith(isKnownFolder ? known : later) && key.endsWith(".log"))
         .forEach(bucket::delete);
 
-    String question = assertThrows(RecoveryException.class, recovery::plan).getMessage();
-
-    assertTrue(question.contains(later + " fits only by its name and offsets"), question);
-    assertEquals(List.of(), changedFolders(recovery.distrusting(later)));
-    assertEquals(List.of("t: " + later), changedFolders(recovery.trusting(later)));
+    assertOperatorChooses(recovery);
   }
 
-  /** As after an unclean election, when tiered storage is disabled and enabled again. */
   @Test
-  void topicWhoseLogContinuesOnlyTheLaterFolderGetsThatFolder() {
+  void secondRecoveryAsksIfOnlyUploadsSinceTheExportReachTheLog() {
+    bringBackTheExportedTopic();
+
+    assertOperatorChooses(new ModelRecovery(cluster, earlierExport, true));
+  }
+
+  /** The log of the cold copy begins at offset 3, where the later folder ends. */
+  @Test
+  void recoveryOfAColdCopyAsks() {
     upload(3);
+
+    assertOperatorChooses(new ModelRecovery(coldCopy, export, true));
+  }
+
+  @Test
+  void topicWhoseLogBeginsAfterTheKnownFolderGetsTheLaterFolder() {
+    upload(5);
     cluster.returnWithLog("t", export);
 
     assertEquals(List.of("t: " + later), changedFolders(recovery));

@@ -1,5 +1,6 @@
 package io.gofka.log.tier.owner;
 
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.platform.bucket.Bucket.Depth;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,6 +25,10 @@ final class SharedBucket extends MemoryBucket {
 
   final World world;
   final List<BucketCluster> clusters = new ArrayList<>();
+
+  /** The keys of all marks that were ever put. */
+  final SortedSet<String> allMarks = new TreeSet<>();
+
   double faultProbability;
   boolean isDown;
   boolean isReadOnly;
@@ -69,6 +75,9 @@ final class SharedBucket extends MemoryBucket {
     change(
         () -> {
           world.trace("put " + key);
+          if (MarkObject.parse(key).isPresent()) {
+            allMarks.add(key);
+          }
           super.put(key, bytes);
         });
   }

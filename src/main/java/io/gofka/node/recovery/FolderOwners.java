@@ -148,14 +148,15 @@ record FolderOwners(
   }
 
   /**
-   * No other topic has had the name since this topic was created, unless the topic was deleted and
-   * came back with a recovery or a cold copy. Its known folder then reaches as far as its logs
-   * need.
+   * Whether the uploads were made while this topic had the name. A deleted topic can come back with
+   * a recovery after another topic has had the name, so a later folder must continue the known
+   * folder.
    */
   boolean hasUploadsFromItsLifetime(TopicImage topic, Content content) {
     if (!isNew(topic)) { // Such a topic gets only a folder from after the metadata.
       return evidence.image().tiers().topic(topic.id()).stream()
-          .allMatch(known -> content.uploaded().stream().anyMatch(it -> continues(it, known)));
+          .allMatch(
+              known -> content.uploaded().stream().anyMatch(it -> continues(topic, it, known)));
     }
     long createdMs =
         IntStream.range(0, topic.partitions().size())
@@ -167,18 +168,20 @@ record FolderOwners(
   }
 
   /**
-   * Whether a partition has pieces of the known folder, ends after that folder does, or ends with a
-   * batch of that folder.
+   * Whether a partition has pieces of the known folder, has logs that begin after that folder's
+   * end, or ends with a batch of that folder.
    */
-  private boolean continues(FoundPartition later, TieredTopicImage known) {
+  private boolean continues(TopicImage topic, FoundPartition later, TieredTopicImage known) {
     int index = later.index();
     FoundPartition earlier =
         contents.get(known.folder()).partitions().getOrDefault(index, FoundPartition.none(index));
-    long end = later.tierPointer().nextOffset();
+    long knownEnd = Math.max(known.pointer(index).nextOffset(), earlier.tierPointer().nextOffset());
+    var partition = new TopicIdPartition(topic.id(), topic.name(), index);
     if (later.pieces().folders().contains(known.folder())
-        || end > Math.max(known.pointer(index).nextOffset(), earlier.tierPointer().nextOffset())) {
+        || evidence.logs().apply(partition).startOffset() > knownEnd) {
       return true;
     }
+    long end = later.tierPointer().nextOffset();
     Optional<Long> crc = UploadedBatches.of(bucket, later).crcAt(end - 1);
     return crc.isPresent() && crc.equals(UploadedBatches.of(bucket, earlier).crcAt(end - 1));
   }

@@ -52,7 +52,7 @@ record PartitionProof(
         : end <= logs.endOffset() && hasEqualBatch(logs, found).orElse(false);
   }
 
-  /** The cluster may have uploaded the records in the gap, so the rival may be this cluster. */
+  /** The rival may have uploaded the gap's records, and may be this cluster. */
   private boolean leavesGapBesideARival(FoundPartition found) {
     return hasRival && found.tierPointer().nextOffset() < logs.startOffset();
   }

@@ -82,6 +82,9 @@ final class BucketCluster {
   /** By folder, also of deleted topics: the start offset of the last manifest. */
   private final Map<String, Long> startOffsets = new HashMap<>();
 
+  /** By folder, also from before a recovery: the highest start offset that was committed. */
+  private final Map<String, Long> deletedBefore = new HashMap<>();
+
   private final Map<UUID, ModelLog> logs = new HashMap<>();
   private final Map<UUID, Long> createdMs = new HashMap<>();
   private boolean hasClaimed;
@@ -116,6 +119,7 @@ final class BucketCluster {
     copy.byFolder.putAll(byFolder);
     copy.logs.putAll(logs);
     copy.startOffsets.putAll(startOffsets);
+    copy.deletedBefore.putAll(deletedBefore);
     copy.createdMs.putAll(createdMs);
     copy.ownManifests.addAll(ownManifests);
     copy.localRecords = localRecords;
@@ -407,6 +411,7 @@ final class BucketCluster {
     update.topicId(it.id()).folder(folder(topic)).leaderEpoch(it.partitions().get(0).leaderEpoch());
     assertEquals(
         new UpdateTiersReply(), decide(new UpdateTiersCommand().partitions(List.of(update))));
+    deletedBefore.merge(folder(topic), update.startOffset(), Math::max);
   }
 
   Object decide(Object command) {
@@ -440,6 +445,12 @@ final class BucketCluster {
 
   TierPointer pointer(TopicImage topic) {
     return image.tiers().pointer(topic.partition(0)).orElseThrow();
+  }
+
+  /** A recovery may bring deleted records back, and the next recovery may delete them again. */
+  long firstUndeletedOffset(TopicImage topic) {
+    return Math.max(
+        pointer(topic).startOffset(), deletedBefore.getOrDefault(folder(topic.name()), 0L));
   }
 
   Content content(String folder) {

@@ -328,7 +328,7 @@ record ModelRecovery(
     assertOwn(topic, pointer);
     Content recovered = content(topic, pointer);
     for (Piece own : cluster.content(cluster.folder(topic.name())).pieces()) {
-      if (own.baseOffset() >= cluster.pointer(topic).startOffset()
+      if (own.baseOffset() >= cluster.firstUndeletedOffset(topic)
           && !isInTheLogAfter(pointer, topic, own)) {
         Piece found =
             recovered.pieces().stream()

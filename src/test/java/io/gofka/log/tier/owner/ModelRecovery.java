@@ -93,10 +93,18 @@ record ModelRecovery(
         .filter(
             it ->
                 !cluster.isOwn(it.getValue().pointer(0))
+                    || hasOthersDeletion(it.getKey(), it.getValue().pointer(0))
                     || cluster.image.tiers().topic(it.getKey()).stream()
                         .anyMatch(own -> !own.folder().equals(takenFolder(plan, it.getValue()))))
         .map(it -> takenFolder(plan, it.getValue()))
         .findFirst();
+  }
+
+  private boolean hasOthersDeletion(UUID topicId, TierPointer pointer) {
+    TopicImage topic = cluster.image.topicsById().get(topicId);
+    return topic != null
+        && cluster.hasOthersManifestIn(cluster.folder(topic.name()))
+        && pointer.startOffset() > cluster.firstUndeletedOffset(topic);
   }
 
   /** A topic that only reads its folder gets a new folder for its uploads. */
@@ -308,7 +316,9 @@ record ModelRecovery(
     assertTrue(
         log(topic).batches().isEmpty()
             || start >= cluster.pointer(topic).endOffset()
-            || cluster.hasLostItsLastMark(),
+            || cluster.hasLostItsLastMark()
+            // The original may have deleted that batch just after the copying.
+            || cluster.hasOthersManifestIn(cluster.folder(topic.name())),
         "a batch proves the folder of " + topic.name());
     assertTrue(
         start == 0

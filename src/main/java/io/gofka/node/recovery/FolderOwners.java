@@ -168,20 +168,20 @@ record FolderOwners(
   }
 
   /**
-   * Whether a partition has pieces of the known folder, has logs that begin after that folder's
-   * end, or ends with a batch of that folder.
+   * Whether a partition has pieces of the known folder, has later offsets that the logs no longer
+   * have, or ends with a batch of the known folder.
    */
   private boolean continues(TopicImage topic, FoundPartition later, TieredTopicImage known) {
     int index = later.index();
     FoundPartition earlier =
         contents.get(known.folder()).partitions().getOrDefault(index, FoundPartition.none(index));
     long knownEnd = Math.max(known.pointer(index).nextOffset(), earlier.tierPointer().nextOffset());
+    long end = later.tierPointer().nextOffset();
     var partition = new TopicIdPartition(topic.id(), topic.name(), index);
     if (later.pieces().folders().contains(known.folder())
-        || evidence.logs().apply(partition).startOffset() > knownEnd) {
+        || Math.min(end, evidence.logs().apply(partition).startOffset()) > knownEnd) {
       return true;
     }
-    long end = later.tierPointer().nextOffset();
     Optional<Long> crc = UploadedBatches.of(bucket, later).crcAt(end - 1);
     return crc.isPresent() && crc.equals(UploadedBatches.of(bucket, earlier).crcAt(end - 1));
   }

@@ -317,7 +317,7 @@ record ModelRecovery(
         log(topic).batches().isEmpty()
             || start >= cluster.pointer(topic).endOffset()
             || cluster.hasLostItsLastMark()
-            // The original may have deleted that batch just after the copying.
+            // The original may have deleted the log's first batch just after the copying.
             || cluster.hasOthersManifestIn(cluster.folder(topic.name())),
         "a batch proves the folder of " + topic.name());
     assertTrue(

@@ -209,12 +209,16 @@ final class BucketCluster {
     return owner(2).claim();
   }
 
+  void replaceLog(String topic, ModelLog log) {
+    logs.put(image.topic(topic).orElseThrow().id(), log);
+  }
+
   /** Returns to earlier metadata, whose topic of this name gets the log that the topic has now. */
   void returnWithLog(String topic, ClusterImage earlier) {
-    UUID id = earlier.topic(topic).orElseThrow().id();
-    logs.put(id, log(image.topic(topic).orElseThrow()));
+    ModelLog log = log(image.topic(topic).orElseThrow());
     stop();
     image = earlier;
+    replaceLog(topic, log);
   }
 
   // ---- what users do
@@ -473,11 +477,12 @@ final class BucketCluster {
         .anyMatch(it -> it.getValue() > known.getOrDefault(it.getKey(), 0L));
   }
 
-  boolean hasOthersManifestIn(String folder) {
+  List<ObjectKey> othersManifestsIn(String folder) {
     return bucket.keys().stream()
-        .anyMatch(
-            key ->
-                key.startsWith(folder) && key.endsWith(".manifest") && !ownManifests.contains(key));
+        .filter(key -> key.startsWith(folder) && key.endsWith(".manifest"))
+        .filter(key -> !ownManifests.contains(key))
+        .map(key -> ObjectKey.parse(key).orElseThrow())
+        .toList();
   }
 
   /** Whether the folder has an upload of its last generation, or a later, without a commit. */

@@ -103,7 +103,7 @@ record ModelRecovery(
   private boolean hasOthersDeletion(UUID topicId, TierPointer pointer) {
     TopicImage topic = cluster.image.topicsById().get(topicId);
     return topic != null
-        && cluster.hasOthersManifestIn(cluster.folder(topic.name()))
+        && !cluster.othersManifestsIn(cluster.folder(topic.name())).isEmpty()
         && pointer.startOffset() > cluster.firstUndeletedOffset(topic);
   }
 
@@ -287,7 +287,7 @@ record ModelRecovery(
   private boolean isDistrustedAfterAClaim(String folder) {
     return choices.distrusted().contains(folder)
         && cluster.hasClaimed()
-        && cluster.hasOthersManifestIn(folder);
+        && !cluster.othersManifestsIn(folder).isEmpty();
   }
 
   private void assertOwn(TopicImage topic, TierPointer pointer) {
@@ -317,8 +317,7 @@ record ModelRecovery(
         log(topic).batches().isEmpty()
             || start >= cluster.pointer(topic).endOffset()
             || cluster.hasLostItsLastMark()
-            // The original may have deleted the log's first batch just after the copying.
-            || cluster.hasOthersManifestIn(cluster.folder(topic.name())),
+            || hasOtherClusterDeleted(topic, start),
         "a batch proves the folder of " + topic.name());
     assertTrue(
         start == 0
@@ -327,6 +326,12 @@ record ModelRecovery(
                 .toList()
                 .contains(topic.partition(0) + " begins at offset " + start),
         topic.name() + " is not named");
+  }
+
+  /** As the original may do just after the copying. */
+  private boolean hasOtherClusterDeleted(TopicImage topic, long offset) {
+    return cluster.othersManifestsIn(cluster.folder(topic.name())).stream()
+        .anyMatch(key -> TierObjects.manifest(cluster.bucket, key).startOffset() > offset);
   }
 
   static List<String> findings(RecoveryPlan plan, Finding finding) {

@@ -30,7 +30,7 @@ class RecoveredAfterAClaimTest {
   private String historyOfTheExport;
 
   @BeforeEach
-  void copyUploadAndClaim() {
+  void copyAndUploadInBothClusters() {
     original.create("t");
     passSeconds(10);
     upload(original, 2);

@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A recovery chooses between the folder that the export knows, which has the offsets 0 to 3, and a
- * later folder with the same topic name and other records.
+ * later folder with the same topic name.
  */
 @ExtendWith(QuietLogs.class)
 class RecoveredNamesakesTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);
   private final BucketCluster cluster = new BucketCluster(bucket, "original");
+  private ModelLog firstLog;
   private BucketCluster coldCopy;
   private ModelRecovery recovery;
   private ClusterImage earlierExport;
@@ -39,6 +40,8 @@ class RecoveredNamesakesTest {
   void exportAndCreateTheTopicAgain() {
     cluster.create("t");
     passSeconds(10);
+    IntStream.range(0, 4).forEach(_ -> cluster.write("t"));
+    firstLog = cluster.log(cluster.image.topic("t").orElseThrow());
     cluster.localRecords = 1;
     upload(2);
     earlierExport = cluster.image;
@@ -114,6 +117,16 @@ class RecoveredNamesakesTest {
     upload(3);
 
     assertOperatorChooses(new ModelRecovery(coldCopy, export, true));
+  }
+
+  /** As after tiered storage was disabled and enabled again. */
+  @Test
+  void topicGetsALaterFolderThatEndsWithItsOwnBatch() {
+    cluster.replaceLog("t", firstLog);
+    upload(4);
+    cluster.returnWithLog("t", export);
+
+    assertEquals(List.of("t: " + later), changedFolders(recovery));
   }
 
   @Test

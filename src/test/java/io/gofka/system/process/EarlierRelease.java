@@ -27,9 +27,11 @@ public final class EarlierRelease {
       new EarlierRelease("db7476de1bc58a1a5dcb4d327d43261b0be2c4ed");
   public static final EarlierRelease V0_4_0 =
       new EarlierRelease("bc6afaf8b829b0107234508fc8f7e15df2d8c392");
+  public static final EarlierRelease V0_5_0 =
+      new EarlierRelease("eed12f67cd806d0e5f770644e6bfae7be1bc9382");
 
   /** The release that CI tests against. A test of what a release lacks names that release. */
-  public static final EarlierRelease LATEST = V0_4_0;
+  public static final EarlierRelease LATEST = V0_5_0;
 
   private static final String CLASSES = "classes.jar";
 

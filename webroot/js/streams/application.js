@@ -73,7 +73,7 @@ export class StreamsApp {
     const holder = app.holdsTimeBack;
     const trouble = holderLevels[holder?.cause] ? holder : undefined;
     return html`<section class="panel sapp"><header><h2>${app.name}: ${app.summary}</h2></header>
-        <div class="pad">${lastStop(app)}${doubts(app)}${holding(app)}${remarks(app)}
+        <div class="pad">${lastStop(app)}${holding(app)}${remarks(app)}
           ${graph(app, trouble?.subtopology, (width ?? innerWidth) - MARGINS)}</div></section>
       ${dropped(app.dropped ?? [])}
       ${app.rows ? html`<section class="panel sapp"><div class="scroll"><table class="tasks" aria-label="Tasks"><thead><tr><th>Task</th><th class="wide">Instance</th><th>State</th><th class="num wide">Lag</th><th class="num wider" title="Late records since the task was opened">Late</th><th title="How far the task’s event time has advanced">Time</th></tr></thead>
@@ -103,9 +103,6 @@ function lastStop({ stopAgeMs, stopCause }) {
   return html`<p class="note bad"><span><b>An instance stopped ${ago(stopAgeMs / 1000)} ago:</b> ${stopCause ?? 'its log has the cause.'}</span></p>`;
 }
 
-function doubts({ doubts: all = [] }) {
-  return all.map(doubt => html`<p class="note warn"><span><b>Doubt:</b> ${doubt}</span></p>`);
-}
 
 function remarks({ silentInstances: silent = [], notes }) {
   const all = [...silent.slice(0, MAX_SILENT).map(one => `Instance ${one.id} last reported ${ago(one.reportAgeMs / 1000)} ago.`),

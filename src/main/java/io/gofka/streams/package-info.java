@@ -36,8 +36,9 @@
  *       for 10 minutes.
  *   <li>{@code APP.streams} has one compacted partition with JSON: the application's id, the graph
  *       of each version, the status of each instance, the cause of the last stop, the time of each
- *       task at the outputs, the applications that write the inputs, the time up to which the input
- *       is complete, whether the application goes on in doubt, and its doubts.
+ *       task at the outputs, the applications that write the inputs, and the time up to which the
+ *       input is complete. Readers skip the keys {@code strictness} and {@code doubt/ID} of release
+ *       0.5.0.
  * </ul>
  *
  * <p>The metadata of a committed offset has its format and the input's time, such as {@code
@@ -61,7 +62,7 @@
  * branch finds its waiting records by its position, so to swap them is to change their functions.
  *
  * <p>If records wait at other places in the new version, the tasks with joins run on new instances
- * only. Instances of release 0.3.0 don't follow that rule, so change joins only after the upgrade.
+ * only.
  *
  * <p>A join of tables, an {@code aggregateBy} or a {@code repartition} that is added to an old
  * table gets each stored row once, with the time of the task's input, or else of the wall clock. A
@@ -72,8 +73,6 @@
  * <p>If records are left in the topic of a removed {@code keyBy}, the new version stops about a
  * minute after the last old instance. A version that you roll back may leave records in its own new
  * topic. The old instances stop if their own outputs or state may lack these records. Otherwise
- * they go on, name the topic in {@code status().problem()}, and refuse their next start. An
- * application from release 0.3.0 goes on in both cases, with a {@linkplain
- * io.gofka.streams.StreamsStatus#doubts doubt}.
+ * they go on, name the topic in {@code status().problem()}, and refuse their next start.
  */
 package io.gofka.streams;

@@ -40,9 +40,9 @@ final class StreamsReport {
   }
 
   private static String state(Summary app) {
-    String tasks =
-        app.running().isEmpty() ? "stopped" : app.troubles().isEmpty() ? "running" : app.troubles();
-    return app.doubts().isEmpty() ? tasks : tasks + ", " + Counts.of(app.doubts().size(), "doubt");
+    return app.running().isEmpty()
+        ? "stopped"
+        : app.troubles().isEmpty() ? "running" : app.troubles();
   }
 
   static void print(Summary app, PrintWriter out) {
@@ -51,7 +51,6 @@ final class StreamsReport {
         .ifPresent(
             stop ->
                 out.println("An instance stopped " + age(stop.ageMs()) + " ago: " + stop.cause()));
-    app.doubts().forEach(doubt -> out.println("Doubt: " + doubt));
     app.holder().ifPresent(holder -> out.println(holder.sentence() + "."));
     for (Summary.Instance instance : app.silent()) {
       out.println(

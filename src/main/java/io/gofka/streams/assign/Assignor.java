@@ -29,8 +29,6 @@ import java.util.TreeSet;
  *       goes to the best copy first.
  *   <li>Nobody gets a task while another member owns one of its inputs or states (KIP-429).
  *   <li>Standbys go to other members, preferably to those with a copy.
- *   <li>Members of release 0.2.0 get no task while any task may have deferred work: see {@link
- *       Deferral}.
  * </ol>
  */
 public final class Assignor {
@@ -44,54 +42,24 @@ public final class Assignor {
     for (Joined member : members) {
       try {
         instances.add(new Instance(member, Subscription.decode(member.userData())));
+      } catch (Subscription.TooOldException old) {
+        assigned.put(member.memberId(), refusal(Share.TOO_OLD, old.startedAtMs));
       } catch (WireException unreadable) {
-        assigned.put(
-            member.memberId(),
-            new Assigned(Set.of(), Share.refused(unreadable.getMessage()).encode()));
+        assigned.put(member.memberId(), refusal(unreadable.getMessage(), Share.ANY_PROCESS));
       }
     }
     instances.sort(Comparator.comparing(Instance::id));
-    Deferral deferral = deferralOf(members, instances, partitions);
-    if (deferral != Deferral.FORBIDDEN) {
-      instances = withAllChangelogs(instances);
-    }
     Group group = new Group(members, instances, partitions);
     Moves.decide(group);
     group.tasks().forEach(Assignor::handOver);
     Standbys.decide(group);
-    boolean allReadBeans = instances.stream().allMatch(each -> each.told.readsBeans());
-    instances.forEach(each -> assigned.put(each.id(), assignedTo(each, deferral, allReadBeans)));
+    instances.forEach(each -> assigned.put(each.id(), assignedTo(each)));
     return assigned;
   }
 
-  private static Deferral deferralOf(
-      List<Joined> members, List<Instance> instances, Map<String, Integer> partitions) {
-    if (instances.stream().noneMatch(each -> each.told.isOfOldRelease())) {
-      return Deferral.ALLOWED;
-    }
-    boolean mustWait =
-        instances.stream().anyMatch(each -> each.told.mayHaveDeferred())
-            || (instances.stream().noneMatch(Assignor::isOldWithTasks)
-                && hasAbandonedState(new Group(members, withAllChangelogs(instances), partitions)));
-    return mustWait ? Deferral.ENDING : Deferral.FORBIDDEN;
-  }
-
-  /** Such a member shows that an earlier round has found no deferred work. */
-  private static boolean isOldWithTasks(Instance instance) {
-    return instance.told.isOfOldRelease()
-        && !(instance.joined.owned().isEmpty() && instance.told.promised().isEmpty());
-  }
-
-  /** An owner that has crashed or left can't tell whether its tasks have deferred work. */
-  private static boolean hasAbandonedState(Group group) {
-    return group.tasks().stream()
-        .anyMatch(task -> task.hasState() && task.holder == null && task.owners.isEmpty());
-  }
-
-  private static List<Instance> withAllChangelogs(List<Instance> instances) {
-    return instances.stream()
-        .map(each -> new Instance(each.joined, each.told.withAllChangelogs()))
-        .toList();
+  private static Assigned refusal(String why, long startedAtMs) {
+    var share = new Share(why, 0, startedAtMs, false, List.of(), List.of(), List.of());
+    return new Assigned(Set.of(), share.encode());
   }
 
   private static void handOver(Task task) {
@@ -106,15 +74,9 @@ public final class Assignor {
     }
   }
 
-  private static Assigned assignedTo(Instance instance, Deferral deferral, boolean allReadBeans) {
+  private static Assigned assignedTo(Instance instance) {
     Set<TopicPartition> partitions = new TreeSet<>();
     instance.active.forEach(task -> partitions.addAll(task.inputs));
-    // A task that moves brings its deferred work along.
-    boolean hasEnded =
-        deferral == Deferral.ENDING
-            && !instance.told.mayHaveDeferred()
-            && instance.promised.isEmpty()
-            && instance.joined.owned().containsAll(partitions);
     var share =
         new Share(
             "",
@@ -123,9 +85,7 @@ public final class Assignor {
             !partitions.containsAll(instance.joined.owned()),
             numbers(instance, instance.standbys),
             numbers(instance, instance.warmUps),
-            numbers(instance, instance.promised),
-            hasEnded ? Deferral.FORBIDDEN : deferral,
-            allReadBeans);
+            numbers(instance, instance.promised));
     return new Assigned(partitions, share.encode());
   }
 

@@ -43,8 +43,9 @@ final class Group {
       }
     }
 
-    Optional<Integer> joinsOf(Shape shape) {
-      return Optional.ofNullable(numbers.get(shape)).flatMap(told::joinsOf);
+    /** Only for a subtopology that it has. */
+    int joinsOf(Shape shape) {
+      return told.joins().get(numbers.get(shape));
     }
 
     String id() {
@@ -63,10 +64,10 @@ final class Group {
     final List<Instance> instances = new ArrayList<>();
     final List<Task> tasks = new ArrayList<>();
 
-    /** See {@link Subscription.Extension#joins}. */
-    private final Optional<Integer> joins;
+    /** See {@link Subscription#joins}. */
+    private final int joins;
 
-    Part(Shape shape, Optional<Integer> joins) {
+    Part(Shape shape, int joins) {
       this.shape = shape;
       this.joins = joins;
     }
@@ -182,8 +183,7 @@ final class Group {
 
   private void add(Instance instance) {
     for (Part part : parts.values()) {
-      Optional<Integer> joins = instance.joinsOf(part.shape);
-      if (joins.isPresent() && part.joins.isPresent() && !joins.equals(part.joins)) {
+      if (instance.numbers.containsKey(part.shape) && instance.joinsOf(part.shape) != part.joins) {
         instance.numbers.remove(part.shape);
       }
       if (instance.numbers.containsKey(part.shape)) {

@@ -8,7 +8,6 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.WireException;
 import io.gofka.streams.access.Member.Assigned;
 import io.gofka.streams.assign.Subscription.Copy;
-import io.gofka.streams.assign.Subscription.Extension;
 import io.gofka.streams.assign.Subscription.Shape;
 import io.gofka.streams.assign.Subscription.TaskNumber;
 import io.gofka.streams.topology.JoinPlan;
@@ -24,30 +23,23 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /**
  * One instance's side of the assignment: what it tells its group, and what the answer means. One
  * for the life of the instance, confined to one thread.
  */
 public final class Membership {
-  /**
-   * Part of the version, so that a static member begins a round when it comes back with or without
-   * the {@link Extension}.
-   */
+  /** Part of the version. With the same version, an upgraded static member needs no round. */
   private static final String EXTENDED = "extended";
 
   private final int parallelism;
   private final int standbys;
   private final long startedAtMs;
   private List<TaskNumber> promised = List.of();
-  private Deferral deferral = Deferral.FORBIDDEN;
-  private boolean allReadBeans;
 
   /**
    * @param startedAtMs wall clock; decides which of two versions is the later one
@@ -96,23 +88,15 @@ public final class Membership {
         startedAtMs,
         parallelism,
         standbys,
-        shapes(layout, node -> !node.keepsWaitingRecords()),
+        layout.topology().subtopologies().stream().map(each -> shape(layout, each)).toList(),
         copies,
         promised,
-        Optional.of(
-            new Extension(deferral != Deferral.FORBIDDEN, shapes(layout, node -> true), joins)));
+        joins);
   }
 
-  private static List<Shape> shapes(Layout layout, Predicate<Node> counts) {
-    return layout.topology().subtopologies().stream()
-        .map(each -> shape(layout, each, counts))
-        .toList();
-  }
-
-  private static Shape shape(Layout layout, Subtopology subtopology, Predicate<Node> counts) {
+  private static Shape shape(Layout layout, Subtopology subtopology) {
     SortedSet<String> changelogs =
         subtopology.nodes().stream()
-            .filter(counts)
             .flatMap(node -> node.state().stream())
             .map(StateSpec::changelog)
             .collect(toCollection(TreeSet::new));
@@ -132,15 +116,14 @@ public final class Membership {
    */
   public TaskAssignment read(Layout layout, Assigned assigned) {
     Share share = decode(layout, assigned);
-    if (share.fingerprint() != subscription(layout, List.of()).fingerprint()) {
+    if (!share.refusal().isEmpty()
+        || share.fingerprint() != subscription(layout, List.of()).fingerprint()) {
       // A static member gets the assignment of the process before it, without a round (KIP-345).
       promised = List.of();
       SortedSet<TaskId> none = Collections.emptySortedSet();
       return new TaskAssignment(none, none, none, true, false);
     }
     promised = share.promised();
-    deferral = share.deferral();
-    allReadBeans = share.allReadBeans();
     // The others wait for a round that the process before this one had to begin.
     boolean mustJoinAgain = share.mustRelease() && share.startedAtMs() != startedAtMs;
     SortedSet<TaskId> active = new TreeSet<>();
@@ -161,30 +144,14 @@ public final class Membership {
     return new TaskAssignment(active, followed, warmUps, mustJoinAgain, !unknown.isEmpty());
   }
 
-  /** By the assignment that was read last. */
-  public Deferral deferral() {
-    return deferral;
-  }
-
-  /** Whether every member can read JavaBeans that wait for a join, by the last assignment. */
-  public boolean allReadBeans() {
-    return allReadBeans;
-  }
-
-  /** No active task has deferred work. Returns whether the group waits to be told of that. */
-  public boolean onDeferredWorkDone() {
-    if (deferral != Deferral.ENDING || !promised.isEmpty()) {
-      return false;
-    }
-    deferral = Deferral.FORBIDDEN;
-    return true;
-  }
-
-  private static Share decode(Layout layout, Assigned assigned) {
+  /** Throws at a refusal, unless that was meant for a static member's earlier process. */
+  private Share decode(Layout layout, Assigned assigned) {
     String problem;
     try {
       Share share = Share.decode(assigned.userData());
-      if (share.refusal().isEmpty()) {
+      boolean isForThisProcess =
+          share.startedAtMs() == startedAtMs || share.startedAtMs() == Share.ANY_PROCESS;
+      if (share.refusal().isEmpty() || !isForThisProcess) {
         return share;
       }
       problem = share.refusal();

@@ -12,14 +12,12 @@ import java.util.List;
  * What a member gets besides the input partitions of its active tasks. Written as {@link UserData},
  * in the order of the components.
  *
- * @param refusal why the leader can't use the subscription; empty when it can
+ * @param refusal why the member and the leader can't work together; empty when they can
  * @param fingerprint of the subscription that this answers
- * @param startedAtMs of that subscription
+ * @param startedAtMs of that subscription, or {@link #ANY_PROCESS}
  * @param mustRelease the member has owned partitions that it doesn't get again
  * @param standbys including {@code warmUps}
  * @param promised tasks that their owners give up for this member
- * @param deferral a leader of release 0.2.0 writes none
- * @param allReadBeans no member is of release 0.3.0 or earlier; false under such a leader
  */
 record Share(
     String refusal,
@@ -28,13 +26,16 @@ record Share(
     boolean mustRelease,
     List<TaskNumber> standbys,
     List<TaskNumber> warmUps,
-    List<TaskNumber> promised,
-    Deferral deferral,
-    boolean allReadBeans) {
+    List<TaskNumber> promised) {
 
-  static Share refused(String why) {
-    return new Share(why, 0, 0, false, List.of(), List.of(), List.of(), Deferral.FORBIDDEN, false);
-  }
+  /** The leader couldn't read when the member has started. */
+  static final long ANY_PROCESS = 0;
+
+  static final String TOO_OLD =
+      "one of them runs a release before 0.4.0, which must first be upgraded to 0.5.0, or be stopped";
+
+  /** The last field. Without it, members of release 0.5.0 would let no record wait for a join. */
+  private static final short ALL_FEATURES = 0x0201;
 
   byte[] encode() {
     return UserData.write(
@@ -44,7 +45,7 @@ record Share(
           for (List<TaskNumber> tasks : List.of(standbys, warmUps, promised)) {
             writeList(out, tasks, task -> task.write(out));
           }
-          out.writeByte(deferral.code).writeBoolean(allReadBeans);
+          out.writeShort(ALL_FEATURES);
         });
   }
 
@@ -53,15 +54,24 @@ record Share(
    */
   static Share decode(byte[] data) {
     WireReader in = UserData.reader(data, "The assignment");
-    return new Share(
-        in.string(false, false, "refusal"),
-        in.int64("fingerprint"),
-        in.int64("startedAtMs"),
-        in.bool("mustRelease"),
-        readList(in, "standbys", () -> TaskNumber.read(in)),
-        readList(in, "warmUps", () -> TaskNumber.read(in)),
-        readList(in, "promised", () -> TaskNumber.read(in)),
-        in.hasRemaining() ? Deferral.of(in.int8("deferral")) : Deferral.FORBIDDEN,
-        in.hasRemaining() && in.bool("allReadBeans"));
+    String refusal = in.string(false, false, "refusal");
+    long fingerprint = in.int64("fingerprint");
+    long startedAtMs = in.int64("startedAtMs");
+    boolean mustRelease = in.bool("mustRelease");
+    List<TaskNumber> standbys = readList(in, "standbys", () -> TaskNumber.read(in));
+    List<TaskNumber> warmUps = readList(in, "warmUps", () -> TaskNumber.read(in));
+    List<TaskNumber> promised = readList(in, "promised", () -> TaskNumber.read(in));
+    if (refusal.isEmpty() && !hasFeatures(in)) {
+      refusal = TOO_OLD;
+    }
+    return new Share(refusal, fingerprint, startedAtMs, mustRelease, standbys, warmUps, promised);
+  }
+
+  /** A leader of a release before 0.4.0 writes at most one byte of {@link #ALL_FEATURES}. */
+  private static boolean hasFeatures(WireReader in) {
+    if (in.hasRemaining()) {
+      in.int8("features");
+    }
+    return in.hasRemaining();
   }
 }

@@ -8,18 +8,16 @@ import io.gofka.protocol.WireException;
 import io.gofka.protocol.WireReader;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a member tells when it joins. Written as {@link UserData}, in the order of the components.
+ * What a member tells when it joins. Written as {@link UserData}.
  *
- * @param version the same for all members with the same graph, queues of joins, and release
+ * @param version the same for all members with the same graph and queues of joins
  * @param startedAtMs wall clock
- * @param subtopologies as release 0.2.0 has them: without the changelogs of waiting records
  * @param promised the tasks that the last round took from others for this member
- * @param extension empty for a member of release 0.2.0
+ * @param joins for each subtopology, a number that members must share to run it together
  */
 record Subscription(
     long version,
@@ -29,15 +27,18 @@ record Subscription(
     List<Shape> subtopologies,
     List<Copy> copies,
     List<TaskNumber> promised,
-    Optional<Extension> extension) {
+    List<Integer> joins) {
 
-  /**
-   * @param mayHaveDeferred see {@link Deferral}
-   * @param subtopologies with all their changelogs
-   * @param joins for each subtopology, a number that members must share to run it together; empty
-   *     for a member of release 0.3.0
-   */
-  record Extension(boolean mayHaveDeferred, List<Shape> subtopologies, List<Integer> joins) {}
+  /** The member runs a release that can't read all that the tasks of this release store. */
+  static final class TooOldException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    final long startedAtMs;
+
+    TooOldException(long startedAtMs) {
+      this.startedAtMs = startedAtMs;
+    }
+  }
 
   /**
    * A subtopology. Members of any versions can take each other's tasks where these are equal.
@@ -61,7 +62,17 @@ record Subscription(
    *
    * @param offsets the sum over its changelogs
    */
-  record Copy(TaskNumber task, long offsets, boolean hasCaughtUp) {}
+  record Copy(TaskNumber task, long offsets, boolean hasCaughtUp) {
+    void write(ByteBuf out) {
+      task.write(out);
+      out.writeLong(offsets).writeBoolean(hasCaughtUp);
+    }
+
+    static Copy read(WireReader in) {
+      return new Copy(
+          TaskNumber.read(in), Math.max(0, in.int64("offsets")), in.bool("hasCaughtUp"));
+    }
+  }
 
   /**
    * A task, between one member and the leader.
@@ -83,85 +94,46 @@ record Subscription(
     return (version * 31 + parallelism) * 1_000_003 + standbys;
   }
 
-  boolean isOfOldRelease() {
-    return extension.isEmpty();
-  }
-
-  boolean mayHaveDeferred() {
-    return extension.filter(Extension::mayHaveDeferred).isPresent();
-  }
-
-  /** The release that added {@link Extension#joins} is the first to read waiting JavaBeans. */
-  boolean readsBeans() {
-    return joinsOf(0).isPresent();
-  }
-
-  /** See {@link Extension#joins}. */
-  Optional<Integer> joinsOf(int subtopology) {
-    return extension.flatMap(added -> added.joins().stream().skip(subtopology).findFirst());
-  }
-
-  /** Leaves a member of release 0.2.0 without subtopologies, so that it gets no task. */
-  Subscription withAllChangelogs() {
-    return new Subscription(
-        version,
-        startedAtMs,
-        parallelism,
-        standbys,
-        extension.map(Extension::subtopologies).orElse(List.of()),
-        copies,
-        promised,
-        extension);
-  }
-
   byte[] encode() {
     return UserData.write(
         out -> {
           out.writeLong(version).writeLong(startedAtMs).writeInt(parallelism).writeInt(standbys);
-          writeList(out, subtopologies, shape -> shape.write(out));
-          writeList(
-              out,
-              copies,
-              copy -> {
-                copy.task().write(out);
-                out.writeLong(copy.offsets()).writeBoolean(copy.hasCaughtUp());
-              });
+          out.writeInt(0); // An unused list of shapes.
+          writeList(out, copies, copy -> copy.write(out));
           writeList(out, promised, task -> task.write(out));
-          extension.ifPresent(
-              added -> {
-                out.writeBoolean(added.mayHaveDeferred());
-                writeList(out, added.subtopologies(), shape -> shape.write(out));
-                writeList(out, added.joins(), out::writeInt);
-              });
+          out.writeBoolean(true); // Tells a leader of release 0.5.0 that records may wait.
+          writeList(out, subtopologies, shape -> shape.write(out));
+          writeList(out, joins, out::writeInt);
         });
   }
 
   /**
    * @throws WireException when the data is none
    */
-  static Subscription decode(byte[] data) {
+  static Subscription decode(byte[] data) throws TooOldException {
     WireReader in = UserData.reader(data, "The subscription");
-    return new Subscription(
-        in.int64("version"),
-        in.int64("startedAtMs"),
-        Math.max(1, in.int32("parallelism")),
-        Math.max(0, in.int32("standbys")),
-        shapes(in),
-        readList(
-            in,
-            "copies",
-            () ->
-                new Copy(
-                    TaskNumber.read(in), Math.max(0, in.int64("offsets")), in.bool("hasCaughtUp"))),
-        readList(in, "promised", () -> TaskNumber.read(in)),
-        in.hasRemaining() ? Optional.of(extension(in)) : Optional.empty());
-  }
-
-  private static Extension extension(WireReader in) {
-    return new Extension(
-        in.bool("mayHaveDeferred"),
-        shapes(in),
-        in.hasRemaining() ? readList(in, "joins", () -> in.int32("joins")) : List.of());
+    long version = in.int64("version");
+    long startedAtMs = in.int64("startedAtMs");
+    int parallelism = Math.max(1, in.int32("parallelism"));
+    int standbys = Math.max(0, in.int32("standbys"));
+    shapes(in);
+    List<Copy> copies = readList(in, "copies", () -> Copy.read(in));
+    List<TaskNumber> promised = readList(in, "promised", () -> TaskNumber.read(in));
+    if (in.hasRemaining()) {
+      in.bool("recordsMayWait");
+      List<Shape> shapes = shapes(in);
+      if (in.hasRemaining()) {
+        List<Integer> joins = readList(in, "joins", () -> in.int32("joins"));
+        if (joins.size() != shapes.size()) {
+          throw new WireException(
+              "The subscription has %s subtopologies, but joins for %s"
+                  .formatted(shapes.size(), joins.size()));
+        }
+        return new Subscription(
+            version, startedAtMs, parallelism, standbys, shapes, copies, promised, joins);
+      }
+    }
+    throw new TooOldException(startedAtMs);
   }
 
   private static List<Shape> shapes(WireReader in) {

@@ -26,22 +26,11 @@ final class DropTopic {
   private final Scope scope;
   private final Threads threads;
   private final Readers readers;
-  private final boolean exists;
   private Future<StoredDrops> lastReading = Future.succeededFuture();
   private long readingBeganAtMs = Long.MIN_VALUE;
 
-  /**
-   * @param exists false if the application may not use the topic; nothing is written then
-   */
-  DropTopic(
-      DropRecords records,
-      boolean exists,
-      Graph graph,
-      Scope scope,
-      ClusterAccess access,
-      Threads threads) {
+  DropTopic(DropRecords records, Graph graph, Scope scope, ClusterAccess access, Threads threads) {
     this.records = records;
-    this.exists = exists;
     this.names = OperatorNames.of(graph);
     this.scope = scope;
     this.threads = threads;
@@ -108,7 +97,7 @@ final class DropTopic {
      * @param sinceOpened up to the end of the batch, by the ids of the nodes
      */
     List<EncodedRecord> recordsFor(Map<Integer, Drops> sinceOpened) {
-      if (!exists || (sinceOpened.equals(written) && !isTakeoverDue)) {
+      if (sinceOpened.equals(written) && !isTakeoverDue) {
         return List.of();
       }
       if (name == null) {

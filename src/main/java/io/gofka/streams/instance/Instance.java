@@ -9,7 +9,6 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Commits;
 import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
-import io.gofka.streams.assign.Deferral;
 import io.gofka.streams.assign.Membership;
 import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
@@ -56,7 +55,6 @@ public final class Instance {
   private final Warnings warnings;
   private final Workers workers;
   private final StatusTopic statusTopic;
-  private final Doubts doubts;
   private final Topics topics;
   private final QueryRouter queries;
 
@@ -94,8 +92,7 @@ public final class Instance {
     this.working = life.inner();
     this.workers = new Workers(threads, options.parallelism());
     this.statusTopic = new StatusTopic(topology.name(), working, access, threads);
-    this.doubts = new Doubts(topology, working, access, warnings);
-    this.topics = new Topics(topology, working, access, statusTopic, doubts);
+    this.topics = new Topics(topology, working, access, statusTopic);
     this.queries = new QueryRouter(topology.name(), access, threads);
   }
 
@@ -117,9 +114,7 @@ public final class Instance {
   private void openStore(UUID application) {
     queries.onLayout(topics.layout());
     var dropRecords = new DropRecords(topology.name(), application);
-    drops =
-        new DropTopic(
-            dropRecords, topics.hasDropCounts(), topology.graph(), working, access, threads);
+    drops = new DropTopic(dropRecords, topology.graph(), working, access, threads);
     store = threads.onWorker(() -> opener.open(application));
     working.when(
         store,
@@ -147,7 +142,7 @@ public final class Instance {
     tasks = new LocalTasks(working, membership, topics, states);
     member = access.join(topics.inputs(), options.instanceId(), tasks);
     Commits commits = access.commits(topology.name() + "." + id, member);
-    time = new SharedTime(working, access, topics, warnings, doubts);
+    time = new SharedTime(working, access, topics, warnings);
     Parts parts =
         new Parts(
             threads,
@@ -169,11 +164,8 @@ public final class Instance {
             time,
             new BacklogChecks(working, access, topics),
             warnings,
-            doubts,
             queries,
             () -> isPaused,
-            () -> membership.deferral() == Deferral.ALLOWED,
-            membership::allReadBeans,
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);
@@ -197,16 +189,11 @@ public final class Instance {
     if (closed.isDone()) { // The failure was noted before that.
       State end = closed.isCompletedExceptionally() ? State.FAILED : State.CLOSED;
       return new InstanceStatus(
-          end,
-          failure.filter(any -> end == State.FAILED),
-          Optional.empty(),
-          List.of(),
-          false,
-          List.of());
+          end, failure.filter(any -> end == State.FAILED), Optional.empty(), false, List.of());
     }
     List<TaskStatus> all = status();
     return new InstanceStatus(
-        state(all), Optional.empty(), topics.problem(), doubts.texts(), access.isReached(), all);
+        state(all), Optional.empty(), topics.problem(), access.isReached(), all);
   }
 
   private State state(List<TaskStatus> all) {

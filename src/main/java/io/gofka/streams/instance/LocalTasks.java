@@ -4,7 +4,6 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Member;
 import io.gofka.streams.assign.Assignor;
-import io.gofka.streams.assign.Deferral;
 import io.gofka.streams.assign.Membership;
 import io.gofka.streams.assign.TaskAssignment;
 import io.gofka.streams.task.TaskStatus;
@@ -33,7 +32,6 @@ final class LocalTasks implements Member.Listener {
   private static final Logger LOG = Loggers.of(LocalTasks.class);
   private static final long LOOK_FOR_UNUSED_MS = 30_000;
   private static final long LOOK_FOR_PARTITIONS_MS = 200;
-  private static final long LOOK_AT_DEFERRED_WORK_MS = 200;
 
   private final Scope scope;
   private final Membership membership;
@@ -46,7 +44,6 @@ final class LocalTasks implements Member.Listener {
   private final Topics topics;
   private final LocalStates states;
   private final Alarm newPartitions;
-  private final Alarm deferredWork;
 
   /** Once for all tasks that have left at about the same time. */
   private final Alarm roles;
@@ -68,7 +65,6 @@ final class LocalTasks implements Member.Listener {
     this.topics = topics;
     this.states = states;
     this.newPartitions = new Alarm(scope, topics::refresh);
-    this.deferredWork = new Alarm(scope, this::awaitDeferredWork);
     this.roles = new Alarm(scope, this::follow);
     takeLayout();
   }
@@ -230,29 +226,6 @@ final class LocalTasks implements Member.Listener {
       newPartitions.set(scope.now().nowMs() + LOOK_FOR_PARTITIONS_MS);
     }
     onCaughtUp();
-    awaitDeferredWork();
-    if (membership.deferral() != Deferral.ALLOWED && !assignment.active().isEmpty()) {
-      parts
-          .warnings()
-          .inform(
-              Deferral.class,
-              "The group has instances of Gofka 0.2.0. Joins wait for backlog only when all instances are upgraded");
-    }
-  }
-
-  private void awaitDeferredWork() {
-    if (membership.deferral() != Deferral.ENDING) {
-      return;
-    }
-    boolean isDone =
-        assignment.active().stream()
-            .allMatch(
-                id -> tasks.get(id).running().filter(RunningTask::hasStoppedDeferring).isPresent());
-    if (isDone && membership.onDeferredWorkDone()) {
-      askForRound();
-    } else {
-      deferredWork.set(scope.now().nowMs() + LOOK_AT_DEFERRED_WORK_MS);
-    }
   }
 
   private void giveRole(TaskId id, LocalTask task) {

@@ -200,7 +200,7 @@ final class Opening {
   }
 
   private void run(Task task, Map<TopicPartition, InputOffset> offsets) {
-    task.checkKeysBy(parts.keys().sample(), parts.doubts().isLenient());
+    task.checkKeysBy(parts.keys().sample());
     task.shareUnstorableResults(parts.unstorableResults());
     RunningTask running =
         new RunningTask(

@@ -36,9 +36,6 @@ record Parts(
     SharedTime time,
     BacklogChecks backlog,
     Warnings warnings,
-    Doubts doubts,
     QueryRouter queries,
     BooleanSupplier isPaused,
-    BooleanSupplier mayDefer,
-    BooleanSupplier allReadBeans,
     BiConsumer<String, Throwable> finishWith) {}

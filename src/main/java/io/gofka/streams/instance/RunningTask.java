@@ -80,8 +80,6 @@ final class RunningTask implements LocalState {
   /** From the sealing of a batch until a worker has written it to the store. */
   private volatile boolean isStoreBehind;
 
-  private volatile boolean hasStoppedDeferring;
-
   /** {@code null} until it is to be given away. */
   private Promise<Void> finished;
 
@@ -137,11 +135,6 @@ final class RunningTask implements LocalState {
 
   TaskId id() {
     return id;
-  }
-
-  /** Whether an instance of release 0.2.0 could take it over, now and after its next commits. */
-  boolean hasStoppedDeferring() {
-    return hasStoppedDeferring;
   }
 
   /** See {@link Task#sealedTimes}. Only while a batch waits for its commit. */
@@ -253,20 +246,12 @@ final class RunningTask implements LocalState {
     events.add(0, each -> each.onBounds(bounds));
     long lastRecordMs = parts.committed().lastRecordMs();
     tell(each -> each.onLastRecord(lastRecordMs));
-    boolean mayDefer = parts.mayDefer().getAsBoolean();
-    boolean allReadBeans = parts.allReadBeans().getAsBoolean();
-    tell(
-        each -> {
-          each.setMayDefer(mayDefer);
-          each.setAllReadBeans(allReadBeans);
-          hasStoppedDeferring = !mayDefer && !each.hasDeferredWork();
-        });
     boolean isLast = finished != null;
     Turn turn =
         new Turn(
             events,
             questions.stream().map(Asked::question).toList(),
-            isToSeal && parts.time().maySeal() && parts.doubts().areStored(),
+            isToSeal && parts.time().maySeal(),
             isLast || parts.isPaused().getAsBoolean() ? 0 : parts.committer().roomBytes(this));
     boolean isCommitDue =
         (!changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS)
@@ -333,29 +318,22 @@ final class RunningTask implements LocalState {
   private void carryOut(List<TaskEffect> effects) {
     List<TaskEffect.Call> calls = new ArrayList<>();
     for (TaskEffect effect : effects) {
-      if (effect instanceof TaskEffect.Call call) {
-        calls.add(call);
-      } else if (effect instanceof TaskEffect.Warning warning) {
-        parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
-      } else if (effect instanceof TaskEffect.KeyMissing missing) {
-        parts.warnings().warn(missing.operator(), missing.text(), Optional.empty());
-      } else if (effect instanceof TaskEffect.TopicNeeded needed) {
-        scope.when(parts.topics().known(needed.topic()), done -> wake());
-      } else if (effect instanceof TaskEffect.SampleNeeded) {
-        scope.when(parts.keys().update(), done -> onSampleUpdated());
-      } else if (effect instanceof TaskEffect.BacklogNeeded needed) {
-        parts.backlog().ask(this, needed.isUrgent());
-      } else if (effect instanceof TaskEffect.HeaderRead read) {
-        parts.time().onHeader(read);
-      } else if (effect instanceof TaskEffect.Doubted doubted) {
-        parts.doubts().raise(doubted.doubt());
-      } else if (effect instanceof TaskEffect.TimeReached reached) {
-        parts.time().floors().onReached(id, reached);
-      } else if (effect instanceof TaskEffect.Stopped stopped) {
-        parts.warnings().warn(TaskEffect.Stopped.class, stopped.problem(), Optional.empty());
-        parts.finishWith().accept(stopped.problem(), stopped.cause());
-      } else {
-        throw new IllegalStateException("nobody carries out " + effect);
+      switch (effect) {
+        case TaskEffect.Call call -> calls.add(call);
+        case TaskEffect.Warning warning ->
+            parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
+        case TaskEffect.KeyMissing missing ->
+            parts.warnings().warn(missing.operator(), missing.text(), Optional.empty());
+        case TaskEffect.TopicNeeded(String topic) ->
+            scope.when(parts.topics().known(topic), _ -> wake());
+        case TaskEffect.SampleNeeded _ -> scope.when(parts.keys().update(), _ -> onSampleUpdated());
+        case TaskEffect.BacklogNeeded(boolean isUrgent) -> parts.backlog().ask(this, isUrgent);
+        case TaskEffect.HeaderRead read -> parts.time().onHeader(read);
+        case TaskEffect.TimeReached reached -> parts.time().floors().onReached(id, reached);
+        case TaskEffect.Stopped(String problem, Throwable cause) -> {
+          parts.warnings().warn(TaskEffect.Stopped.class, problem, Optional.empty());
+          parts.finishWith().accept(problem, cause);
+        }
       }
     }
     if (!scope.hasEnded()) {

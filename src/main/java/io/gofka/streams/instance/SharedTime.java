@@ -36,7 +36,7 @@ final class SharedTime implements StatusFeed.Listener {
   private boolean isChecking;
   private long refusedMs = Times.NONE;
 
-  SharedTime(Scope scope, ClusterAccess access, Topics topics, Warnings warnings, Doubts doubts) {
+  SharedTime(Scope scope, ClusterAccess access, Topics topics, Warnings warnings) {
     Topology topology = topics.layout().topology();
     this.scope = scope;
     this.access = access;
@@ -46,7 +46,7 @@ final class SharedTime implements StatusFeed.Listener {
     this.own =
         new StatusFeed(
             topology.name(), Set.copyOf(inputs), scope, new Readers(scope, access), this);
-    this.writers = new Writers(scope, access, topics, warnings, doubts, own);
+    this.writers = new Writers(scope, access, topics, warnings, own);
     this.floors = new OutputFloors(scope, access, topics, warnings, own, writers);
   }
 
@@ -90,7 +90,7 @@ final class SharedTime implements StatusFeed.Listener {
   }
 
   void onHeader(TaskEffect.HeaderRead read) {
-    if (writers.onHeader(read.topic(), read.header(), read.lead())) {
+    if (writers.onHeader(read.topic(), read.header())) {
       renewBounds(bounds.check());
     }
   }

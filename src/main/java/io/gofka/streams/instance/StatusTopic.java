@@ -12,7 +12,6 @@ import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StatusReader;
 import io.gofka.streams.status.StatusRecords;
-import io.gofka.streams.status.Strictness;
 import io.gofka.streams.status.TimeRecords;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.topology.InternalTopics;
@@ -39,7 +38,6 @@ final class StatusTopic {
   private Future<Void> reporting = Future.succeededFuture();
   private String reportsAs;
   private boolean isOpen;
-  private Strictness strictness = Strictness.UNKNOWN;
 
   StatusTopic(String application, Scope scope, ClusterAccess access, Threads threads) {
     this.name = application;
@@ -79,7 +77,6 @@ final class StatusTopic {
     }
     if (application.identity().isPresent()) {
       isOpen = true;
-      strictness = application.strictness();
       next.accept(application);
     } else {
       // Each try has its own id. If the first one came again, compaction would move it behind
@@ -91,45 +88,11 @@ final class StatusTopic {
     }
   }
 
-  /**
-   * Decides what {@link #addVersion} stores.
-   *
-   * <p>Release 0.4.0 creates {@code APP.dropcounts} at each start, and release 0.3.0 doesn't. An
-   * operator may have created it, too. So it counts only if release 0.4.0 could have run the last
-   * version without leaving the times of its outputs.
-   *
-   * @param hasDropCounts whether that topic existed after {@code found} was read
-   */
-  void decideStrictness(
-      Application found, Topology topology, boolean hasDropCounts, Consumer<Strictness> next) {
-    Consumer<Boolean> decide =
-        isLenient -> {
-          strictness = isLenient ? Strictness.LENIENT : Strictness.STRICT;
-          next.accept(strictness);
-        };
-    if (found.strictness() != Strictness.UNKNOWN || found.versions().isEmpty()) {
-      decide.accept(found.strictness() == Strictness.LENIENT);
-    } else if (hasDropCounts && !lastVersionHasTimes(found, topology)) {
-      // Another instance may have decided meanwhile. It stores that before it creates the topic.
-      read(scope, later -> decide.accept(later.strictness() == Strictness.LENIENT));
-    } else {
-      decide.accept(true);
-    }
-  }
-
-  /** Known only if this instance runs that version. */
-  private static boolean lastVersionHasTimes(Application found, Topology topology) {
-    AppVersion last = found.versions().get(found.versions().size() - 1);
-    return last.hash().equals(AppVersion.hashOf(topology.graph()))
-        && !topology.outputs().topics().isEmpty();
-  }
-
   /** Also deletes the last stop, and the reports of instances that have died long ago. */
   void addVersion(Layout layout, Application before, Runnable next) {
     long timestampMs = scope.now().timestampMs();
     List<EncodedRecord> all = new ArrayList<>();
-    // First, since a version without it would look like a version that release 0.3.0 has run.
-    all.add(records.strictness(strictness, timestampMs));
+    all.add(records.strictness(timestampMs));
     all.add(records.version(AppVersion.of(layout), timestampMs));
     before.expired(timestampMs).forEach(dead -> all.add(records.gone(dead, timestampMs)));
     before.lastStop().ifPresent(stop -> all.add(records.startedAgain(timestampMs)));
@@ -188,7 +151,7 @@ final class StatusTopic {
     List<EncodedRecord> all = new ArrayList<>(last);
     stopCause
         .filter(any -> isOpen)
-        .ifPresent(cause -> all.add(records.stop(new LastStop(cause, timestampMs), strictness)));
+        .ifPresent(cause -> all.add(records.stop(new LastStop(cause, timestampMs))));
     if (reportsAs != null) {
       all.add(records.gone(reportsAs, timestampMs));
     }

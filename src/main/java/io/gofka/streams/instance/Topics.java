@@ -1,6 +1,5 @@
 package io.gofka.streams.instance;
 
-import static java.util.function.Predicate.not;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
@@ -10,8 +9,6 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.StatusRecords;
-import io.gofka.streams.status.Strictness;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Fill;
 import io.gofka.streams.topology.Graph;
@@ -70,8 +67,7 @@ final class Topics {
   private final Scope scope;
   private final ClusterAccess access;
   private final StatusTopic status;
-  private final Doubts doubts;
-  private final DropTopicRights dropCounts;
+  private final String dropCounts;
   private final Set<String> inputs = new TreeSet<>();
 
   /** Read by tasks, on workers. */
@@ -90,13 +86,12 @@ final class Topics {
   private Layout first;
   private final List<Runnable> onChanged = new ArrayList<>();
 
-  Topics(Topology topology, Scope scope, ClusterAccess access, StatusTopic status, Doubts doubts) {
+  Topics(Topology topology, Scope scope, ClusterAccess access, StatusTopic status) {
     this.topology = topology;
     this.scope = scope;
     this.access = access;
     this.status = status;
-    this.doubts = doubts;
-    this.dropCounts = new DropTopicRights(topology.name());
+    this.dropCounts = InternalTopics.dropCounts(topology.name());
     topology.sources().forEach(source -> inputs.add(source.topicName()));
   }
 
@@ -106,26 +101,9 @@ final class Topics {
   void prepare(Consumer<UUID> next) {
     awaitOfUser(
         topology.userTopics(),
-        () ->
-            requireFit(
-                () ->
-                    status.open(
-                        found ->
-                            prepare(found, () -> next.accept(found.identity().orElseThrow())))));
-  }
-
-  /** Refuses before anything is created. An application that has run before may be lenient. */
-  private void requireFit(Runnable next) {
-    if (layOut(true).joinLimit().isEmpty()) {
-      next.run();
-      return;
-    }
-    String ofStatus = InternalTopics.streams(topology.name());
-    describe(
-        List.of(ofStatus),
         () -> {
-          layOut(shapes.containsKey(ofStatus));
-          next.run();
+          layOut(); // Refuses topics that don't fit, before anything is created.
+          status.open(found -> prepare(found, () -> next.accept(found.identity().orElseThrow())));
         });
   }
 
@@ -133,36 +111,22 @@ final class Topics {
     Set<String> ofAllVersions = new TreeSet<>(topology.graph().internalTopics());
     Stream.concat(application.names().stream(), topology.graph().names().stream())
         .forEach(name -> ofAllVersions.addAll(topicsOf(name)));
-    ofAllVersions.add(dropCounts.topic);
+    ofAllVersions.add(dropCounts);
     List<Graph> versions = application.versions().stream().map(AppVersion::graph).toList();
-    dropCounts.setOptional(application.strictness() != Strictness.STRICT && !versions.isEmpty());
-    Consumer<Strictness> onDecided =
-        strictness -> {
-          dropCounts.setOptional(strictness == Strictness.LENIENT);
-          doubts.begin(strictness == Strictness.LENIENT, application.doubts());
-          var upgrade = new Upgrades(versions, shapes::containsKey, topology);
-          unused = new UnusedTopics(topology, upgrade, this, status, doubts, scope, access);
-          Runnable add = () -> addVersion(application, upgrade.fills(), next);
-          unused.check(application, () -> checkKeys(upgrade, () -> checkFills(upgrade, add)));
-        };
     describeUntilStable(
         ofAllVersions,
-        () ->
-            status.decideStrictness(
-                application, topology, shapes.containsKey(dropCounts.topic), onDecided));
-  }
-
-  /** Known when {@link #prepare} has ended. */
-  boolean hasDropCounts() {
-    return !dropCounts.areMissing();
+        () -> {
+          var upgrade = new Upgrades(versions, shapes::containsKey, topology);
+          unused = new UnusedTopics(topology, upgrade, this, status, scope, access);
+          Runnable add = () -> addVersion(application, upgrade.fills(), next);
+          unused.check(application, () -> checkKeys(upgrade, () -> checkFills(upgrade, add)));
+        });
   }
 
   private void addVersion(Application application, List<Fill> fills, Runnable next) {
-    Layout planned = layOut(doubts.isLenient());
+    Layout planned = layOut();
     Map<String, Integer> own = new LinkedHashMap<>();
-    if (hasDropCounts()) {
-      own.put(dropCounts.topic, 1);
-    }
+    own.put(dropCounts, 1);
     topology.graph().internalTopics().forEach(topic -> own.put(topic, planned.partitions(topic)));
     fills.forEach(fill -> own.put(fill.changelog(), planned.tasksWith(fill.node())));
     for (String name : fills.stream().map(Fill::name).distinct().toList()) {
@@ -171,12 +135,11 @@ final class Topics {
     List<String> ofFills = Fill.possibleIn(topology).stream().map(Fill::changelog).toList();
     Runnable onAllThere =
         () -> {
-          renewLayout(); // Another instance may have been first, with other numbers.
+          layout = layOut(); // Another instance may have been first, with other numbers.
           Stream.concat(own.keySet().stream(), existingFills().map(Fill::changelog))
               .filter(InternalTopics::isChangelog)
               .forEach(this::requireKept);
           first = layout;
-          doubts.onStarted(unused.doubted());
           scope.every(LOOK_FOR_GROWTH_MS, this::refresh);
           next.run();
         };
@@ -188,23 +151,7 @@ final class Topics {
             create(
                 missingOf(own.keySet()),
                 own,
-                () -> {
-                  if (!hasDropCounts()) {
-                    own.remove(dropCounts.topic);
-                  }
-                  await(
-                      own.keySet(),
-                      () -> tryDropCounts(() -> describeUntilStable(ofFills, onAllThere)));
-                }));
-  }
-
-  private void tryDropCounts(Runnable next) {
-    if (dropCounts.areInDoubt()) {
-      scope.ask(
-          () -> dropCounts.tryWriting(access, scope.now().timestampMs()), tried -> next.run());
-    } else {
-      next.run();
-    }
+                () -> await(own.keySet(), () -> describeUntilStable(ofFills, onAllThere))));
   }
 
   private Stream<Fill> existingFills() {
@@ -296,46 +243,26 @@ final class Topics {
     }
     String last = topics.get(topics.size() - 1);
     scope.ask(
-        () ->
-            dropCounts.tolerate(
-                access.create(last, partitions.get(last), settingsOf(last)),
-                List.of(last),
-                Future::succeededFuture),
+        () -> access.create(last, partitions.get(last), settingsOf(last)),
         created -> create(topics.subList(0, topics.size() - 1), partitions, next));
   }
 
   private Map<String, String> settingsOf(String topic) {
-    if (topic.equals(dropCounts.topic)) {
+    if (topic.equals(dropCounts)) {
       return StatusRecords.TOPIC_SETTINGS;
     }
     return InternalTopics.isChangelog(topic) ? CHANGELOG : REPARTITION;
   }
 
-  private void renewLayout() {
-    layout = layOut(doubts.isLenient());
-    var subject = new Doubt.Subject(Doubt.Kind.JOIN_LIMIT, List.of());
-    layout
-        .joinLimit()
-        .ifPresentOrElse(
-            limit -> doubts.raise(new Doubt(subject, "A join can miss rows: " + limit)),
-            () -> doubts.withdraw(subject));
-  }
-
-  private Layout layOut(boolean acceptsJoinLimit) {
+  private Layout layOut() {
     Map<String, Integer> partitions = new HashMap<>();
     shapes.forEach((topic, shape) -> partitions.put(topic, shape.partitions()));
-    return new Layout(topology, partitions, acceptsJoinLimit);
+    return new Layout(topology, partitions);
   }
 
   private void describe(Collection<String> topics, Runnable next) {
     scope.ask(
-        () ->
-            dropCounts.tolerate(
-                access.describe(topics),
-                topics,
-                () ->
-                    access.describe(
-                        topics.stream().filter(not(dropCounts.topic::equals)).toList())),
+        () -> access.describe(topics),
         found -> {
           found.forEach(this::note);
           next.run();
@@ -443,7 +370,7 @@ final class Topics {
         () -> {
           if (inputs.stream()
               .anyMatch(topic -> shapes.get(topic).partitions() != layout.partitions(topic))) {
-            renewLayout();
+            layout = layOut();
             status.onLayoutChanged(layout);
           }
           onChanged.forEach(Runnable::run);

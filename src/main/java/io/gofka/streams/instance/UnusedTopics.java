@@ -5,7 +5,6 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.status.AppVersion;
 import io.gofka.streams.status.Application;
 import io.gofka.streams.status.InstanceReport;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
@@ -37,7 +36,6 @@ final class UnusedTopics {
   private final Upgrades upgrade;
   private final Topics topics;
   private final StatusTopic status;
-  private final Doubts doubts;
   private final Scope scope;
   private final ClusterAccess access;
   private final Set<String> watched;
@@ -48,9 +46,6 @@ final class UnusedTopics {
    */
   private final Set<String> ofLaterVersions = new TreeSet<>();
 
-  /** Their records may be needed, and a lenient application goes on beside them with a doubt. */
-  private final Set<String> doubted = new TreeSet<>();
-
   private boolean hasRebalanced;
   private volatile Optional<String> problem = Optional.empty();
 
@@ -59,14 +54,12 @@ final class UnusedTopics {
       Upgrades upgrade,
       Topics topics,
       StatusTopic status,
-      Doubts doubts,
       Scope scope,
       ClusterAccess access) {
     this.topology = topology;
     this.upgrade = upgrade;
     this.topics = topics;
     this.status = status;
-    this.doubts = doubts;
     this.scope = scope;
     this.access = access;
     this.watched = new TreeSet<>(upgrade.unreadTopics());
@@ -76,14 +69,14 @@ final class UnusedTopics {
   void check(Application found, Runnable next) {
     if (watched.stream().allMatch(topic -> found.writersOf(topic).isEmpty())
         || hasRunBefore(found)) {
-      requireEmpty(found, next);
+      requireEmpty(next);
       return;
     }
     readStatusLater(
         scope,
         later -> {
           requireNoWriter(found, later);
-          requireEmpty(found, next);
+          requireEmpty(next);
         });
   }
 
@@ -97,17 +90,9 @@ final class UnusedTopics {
     return problem;
   }
 
-  /** The topics whose records are a doubt, or would be. */
-  List<String> doubted() {
-    return List.copyOf(doubted);
-  }
-
   private boolean hasRunBefore(Application found) {
-    return found.versions().stream().map(AppVersion::hash).anyMatch(hash()::equals);
-  }
-
-  private String hash() {
-    return AppVersion.hashOf(topology.graph());
+    String own = AppVersion.hashOf(topology.graph());
+    return found.versions().stream().map(AppVersion::hash).anyMatch(own::equals);
   }
 
   private void readStatusLater(Scope during, Consumer<Application> next) {
@@ -124,51 +109,14 @@ final class UnusedTopics {
     }
   }
 
-  private void requireEmpty(Application found, Runnable next) {
+  private void requireEmpty(Runnable next) {
     Consumer<Map<String, Long>> onCounted =
         waiting -> {
-          if (doubts.isLenient()) {
-            requireKnown(found, waiting, () -> goOn(waiting, next));
-          } else {
-            upgrade.checkWaiting(waiting);
-            goOn(waiting, next);
-          }
+          upgrade.checkWaiting(waiting);
+          goOn(waiting, next);
         };
     new WaitingRecords(scope, access, new Readers(scope, access), onCounted)
         .count(topics.partitionsOf(watched));
-  }
-
-  /**
-   * A lenient application starts beside records if it has been going on beside them. Otherwise this
-   * start would abandon the records, which release 0.3.0 refuses, too.
-   */
-  private void requireKnown(Application found, Map<String, Long> waiting, Runnable next) {
-    List<String> unknown =
-        waiting.keySet().stream()
-            .filter(topic -> !upgrade.mayBeLeftByOldUpgrade(topic) && !doubts.has(subjectOf(topic)))
-            .toList();
-    if (unknown.isEmpty()) {
-      next.run();
-      return;
-    }
-    String own = hash();
-    List<String> ofLater =
-        found.versions().stream()
-            .dropWhile(version -> !version.hash().equals(own))
-            .flatMap(version -> version.graph().internalTopics().stream())
-            .toList();
-    if (!ofLater.containsAll(unknown)) {
-      throw upgrade.recordsWait(waiting);
-    }
-    readStatusLater(
-        scope,
-        later -> {
-          if (later.reports().stream()
-              .noneMatch(each -> each.version().equals(own) && !found.reports().contains(each))) {
-            throw upgrade.recordsWait(waiting);
-          }
-          next.run();
-        });
   }
 
   private void goOn(Map<String, Long> waiting, Runnable next) {
@@ -178,32 +126,8 @@ final class UnusedTopics {
       logUnused(upgrade.unused());
     }
     watched.removeAll(waiting.keySet());
-    waiting.keySet().stream().filter(upgrade::mustBeEmpty).forEach(doubted::add);
-    watched.addAll(doubted);
-    updateDoubts(waiting);
     scope.every(CHECK_EVERY_MS, new Watch()::check);
     next.run();
-  }
-
-  /**
-   * @param abandoned how many records wait in each topic that no instance reads
-   */
-  private void updateDoubts(Map<String, Long> abandoned) {
-    for (String topic : doubted) {
-      if (abandoned.containsKey(topic)) {
-        doubts.raise(
-            new Doubt(
-                subjectOf(topic),
-                "Results may lack what another version has left: "
-                    + Upgrades.describeWaiting(Map.of(topic, abandoned.get(topic)))));
-      } else {
-        doubts.withdraw(subjectOf(topic));
-      }
-    }
-  }
-
-  private static Doubt.Subject subjectOf(String topic) {
-    return new Doubt.Subject(Doubt.Kind.LEFT_RECORDS, List.of(topic));
   }
 
   private void logUnused(List<Graph.Name> unused) {
@@ -220,7 +144,7 @@ final class UnusedTopics {
   /**
    * Stops the instance when records wait in a topic that no running instance reads. A later
    * version's records are only reported if no result of this version lacks them, so that a failed
-   * trial doesn't stop the other instances. A lenient application goes on in both cases.
+   * trial doesn't stop the other instances.
    */
   private final class Watch {
     /** A topic may be deleted at any moment, so a failed check is only repeated. */
@@ -254,9 +178,6 @@ final class UnusedTopics {
         if (found.versions().stream()
             .anyMatch(version -> version.graph().leadsToResultsOf(topology.graph(), topic))) {
           ofLaterVersions.remove(topic);
-          if (doubts.isLenient()) {
-            doubted.add(topic);
-          }
         }
       }
       countRecords();
@@ -290,9 +211,7 @@ final class UnusedTopics {
     }
 
     private void onAbandoned(Map<String, Long> waiting) {
-      if (waiting.keySet().stream()
-          .allMatch(topic -> ofLaterVersions.contains(topic) || doubted.contains(topic))) {
-        updateDoubts(waiting);
+      if (ofLaterVersions.containsAll(waiting.keySet())) {
         problem = Optional.of(topology.name() + ": " + Upgrades.describeWaiting(waiting));
         problem.ifPresent(LOG::warn);
       } else {
@@ -305,7 +224,6 @@ final class UnusedTopics {
           waiting -> {
             if (waiting.isEmpty()) {
               problem = Optional.empty();
-              updateDoubts(waiting);
             } else {
               next.accept(waiting);
             }

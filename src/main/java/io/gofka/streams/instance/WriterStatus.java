@@ -116,25 +116,6 @@ final class WriterStatus implements StatusFeed.Listener {
     }
   }
 
-  boolean isForbidden() {
-    return access == Access.FORBIDDEN;
-  }
-
-  /** Whether its topic has lately been read to the end. */
-  boolean isFollowed() {
-    return access == Access.READABLE && feed.isCurrent();
-  }
-
-  /** True unless its graph rules that out, or is still being read. */
-  boolean mayWriteByWallClock(String topic) {
-    return isFollowed()
-        ? feed.read()
-            .lastGraph(application)
-            .map(graph -> graph.mayWriteByWallClock(topic))
-            .orElse(true)
-        : isForbidden();
-  }
-
   Optional<OutputTimes> times() {
     return feed.read().times();
   }

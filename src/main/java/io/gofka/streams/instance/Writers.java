@@ -12,14 +12,12 @@ import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.task.TopicClocks;
-import io.gofka.streams.task.WriterLead;
 import io.gofka.streams.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +38,6 @@ final class Writers {
     final String topic;
     final String application;
     final WriterStatus status;
-    final WriterDoubts doubts;
     OutputTime time = OutputTime.NONE;
     List<String> upstream = List.of();
 
@@ -56,15 +53,10 @@ final class Writers {
     /** While it is overdue, and the input may still have unread headers; else {@code null}. */
     Scope checking;
 
-    Writer(String topic, String application, WriterStatus status, WriterDoubts doubts) {
+    Writer(String topic, String application, WriterStatus status) {
       this.topic = topic;
       this.application = application;
       this.status = status;
-      this.doubts = doubts;
-    }
-
-    boolean counts() {
-      return !isCycle && doubts.isAwaited(heardAtMs);
     }
   }
 
@@ -73,45 +65,35 @@ final class Writers {
   private final Topics topics;
   private final Topology topology;
   private final Warnings warnings;
-  private final Doubts doubts;
   private final StatusFeed own;
   private final TimeRecords records;
   private final Readers readers;
   private final List<Writer> all = new ArrayList<>();
   private final Map<String, WriterStatus> statuses = new TreeMap<>();
 
-  Writers(
-      Scope scope,
-      ClusterAccess access,
-      Topics topics,
-      Warnings warnings,
-      Doubts doubts,
-      StatusFeed own) {
+  Writers(Scope scope, ClusterAccess access, Topics topics, Warnings warnings, StatusFeed own) {
     this.scope = scope;
     this.access = access;
     this.topics = topics;
     this.topology = topics.layout().topology();
     this.warnings = warnings;
-    this.doubts = doubts;
     this.own = own;
     this.records = new TimeRecords(topology.name());
     this.readers = new Readers(scope, access);
   }
 
   /** Returns whether {@link #counted} has changed. */
-  boolean onHeader(String topic, TimeHeader header, WriterLead lead) {
+  boolean onHeader(String topic, TimeHeader header) {
     int before = all.size();
     Writer writer = find(topic, header.application());
     if (writer == null) {
       return false;
     }
     boolean isChanged = all.size() > before || writer.isTrailed;
-    boolean hasCounted = writer.counts();
-    writer.doubts.onLead(lead);
     take(writer, header, scope.now().timestampMs());
     writer.hasNews = true;
     maybeNote(writer);
-    return isChanged || writer.counts() != hasCounted;
+    return isChanged;
   }
 
   /** The application's own topic has new records. */
@@ -121,7 +103,6 @@ final class Writers {
         Writer writer = find(topic, note.header().application());
         if (writer != null) {
           writer.isNoted = true;
-          writer.doubts.onLead(note.lead());
           take(writer, note.header(), note.timestampMs());
         }
       }
@@ -148,22 +129,15 @@ final class Writers {
           Optional.empty());
       return null;
     }
-    WriterStatus status = statuses.computeIfAbsent(application, this::open);
     Writer added =
-        new Writer(
-            topic,
-            application,
-            status,
-            new WriterDoubts(topic, application, status, doubts, scope));
+        new Writer(topic, application, statuses.computeIfAbsent(application, this::open));
     all.add(added);
     return added;
   }
 
   private WriterStatus open(String application) {
     long waitMs = topology.time().writerWaitMs();
-    // A lenient application raises a doubt in place of the warning.
-    Consumer<String> warn = doubts.isLenient() ? any -> {} : warnings::warnNow;
-    var status = new WriterStatus(application, waitMs, scope, access, readers, warn);
+    var status = new WriterStatus(application, waitMs, scope, access, readers, warnings::warnNow);
     status.look();
     return status;
   }
@@ -182,8 +156,7 @@ final class Writers {
       writer.hasNews = false;
       writer.noteAtMs = Long.MAX_VALUE;
       var header = new TimeHeader(writer.application, writer.time.timeMs(), writer.upstream);
-      EncodedRecord note =
-          records.writer(writer.topic, header, writer.doubts.lead(), scope.now().timestampMs());
+      EncodedRecord note = records.writer(writer.topic, header, scope.now().timestampMs());
       scope.ask(
           () -> access.send(List.of(note)),
           sent -> {
@@ -217,9 +190,6 @@ final class Writers {
         writer.status.times().ifPresent(times -> takePublished(writer, times));
         maybeNote(writer);
         findCycle(writer);
-        if (!writer.isCycle) {
-          writer.doubts.onTick(writer.time.timeMs());
-        }
         watch(writer);
       }
     }
@@ -309,7 +279,7 @@ final class Writers {
   Map<String, List<InputBounds.Writer>> counted() {
     Map<String, List<InputBounds.Writer>> counted = new TreeMap<>();
     for (Writer writer : all) {
-      if (writer.counts()) {
+      if (!writer.isCycle) {
         String outlook = writer.status.outlook(writer.topic, writer.heardAtMs);
         counted
             .computeIfAbsent(writer.topic, any -> new ArrayList<>())
@@ -323,7 +293,7 @@ final class Writers {
   Map<String, Map<String, OutputTime>> times() {
     Map<String, Map<String, OutputTime>> times = new TreeMap<>();
     for (Writer writer : all) {
-      if (writer.counts()) {
+      if (!writer.isCycle) {
         times
             .computeIfAbsent(writer.topic, any -> new TreeMap<>())
             .put(writer.application, writer.time);

@@ -11,7 +11,7 @@
  * decides about transactions, and {@code Checkpoints} which local state can be used.
  *
  * <p>{@code SharedTime} connects the application's time with that of the applications before and
- * behind it. {@code Doubts} has the cases in which an application from release 0.3.0 goes on.
+ * behind it.
  *
  * <p>All that waits belongs to a {@code Scope}. To drop a task is to end its scope.
  */

@@ -16,12 +16,12 @@ import java.util.List;
  *   <li>0: a timestamp (8 bytes) and a value;
  *   <li>1: a timestamp, of a tombstone;
  *   <li>2: a timestamp, and the values before and after, each with its length. The {@link Origin}
- *       may follow, which release 0.2.0 ignores: the topic with its length, the partition (4) and
- *       the offset (8). A sender's stamp may follow in turn; a missing origin is then a 0;
+ *       may follow: the topic with its length, the partition (4) and the offset (8). A sender's
+ *       stamp may follow in turn; a missing origin is then a 0;
  *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
- *       time (8), and whether it has followed the wall clock (1). The header {@code gofka.origins},
- *       which release 0.2.0 ignores, has an origin or a zero byte for each of these times. The
- *       header {@code gofka.complete}, which release 0.3.0 ignores, has 8 bytes for each.
+ *       time (8), and whether it has followed the wall clock (1). The header {@code gofka.origins}
+ *       has an origin or a zero byte for each of these times. The header {@code gofka.complete} has
+ *       8 bytes for each.
  * </ul>
  */
 public sealed interface Envelope {

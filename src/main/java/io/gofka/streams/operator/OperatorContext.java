@@ -64,9 +64,6 @@ public interface OperatorContext {
   /** Counts a row as skipped for lack of a group. The operator's first such row is logged. */
   void countWithoutGroup();
 
-  /** Whether a step may leave work for a later batch. False beside instances of release 0.2.0. */
-  boolean mayDefer();
-
   /** For what an operator keeps outside its state: runs if the current step is undone. */
   void onUndo(Runnable action);
 

@@ -88,7 +88,6 @@ public final class PlainValues<V> implements Codec<V> {
           ArrayList.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
 
   private final List<ClassLoader> loaders;
-  private final boolean writesBeans;
   private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
 
@@ -96,17 +95,7 @@ public final class PlainValues<V> implements Codec<V> {
    * @param loaders find the classes of stored values; the first loader that knows a name counts
    */
   public PlainValues(List<ClassLoader> loaders) {
-    this(loaders, true);
-  }
-
-  private PlainValues(List<ClassLoader> loaders, boolean writesBeans) {
     this.loaders = loaders;
-    this.writesBeans = writesBeans;
-  }
-
-  /** Refuses the values that release 0.3.0 can't read: JavaBeans and {@code Date}s. */
-  public PlainValues<V> withoutBeans() {
-    return new PlainValues<>(loaders, false);
   }
 
   private static <T> Map.Entry<String, Function<String, Object>> parser(
@@ -210,7 +199,6 @@ public final class PlainValues<V> implements Codec<V> {
       out.writeInt(bytes.length);
       out.write(bytes);
     } else if (value.getClass() == Date.class) {
-      requireBeans(value);
       out.writeUTF("date");
       write(out, ((Date) value).toInstant(), depth);
     } else if (value instanceof Enum<?> constant) {
@@ -232,17 +220,9 @@ public final class PlainValues<V> implements Codec<V> {
       }
     } else if (shapes.containsKey(value.getClass())
         || Beans.fieldsOf(value.getClass()).isPresent()) {
-      requireBeans(value);
       writeRecord(out, value, depth);
     } else {
       throw new NotPlainException(value.getClass().getName() + " is not a plain value");
-    }
-  }
-
-  private void requireBeans(Object value) {
-    if (!writesBeans) {
-      throw new NotPlainException(
-          "an instance of release 0.3.0 couldn't read a " + value.getClass().getName());
     }
   }
 

@@ -78,7 +78,7 @@ final class SlidingWindows<K, V, A> extends Windowing<K, V, A> {
 
   private void closeWindowFrom(TimedKey slice) {
     if (state.get(slice.as(EntryKind.SLICE)) == null) {
-      return; // Release 0.2.0 has had the task, and has deleted the slice.
+      return; // Only in stored state whose slice release 0.2.0 has deleted.
     }
     TimedKey window =
         TimedKey.of(

@@ -40,7 +40,7 @@ public record Sorter<K, V>(
     state.put(origin == null ? key : withOrigin(key, origin), value, true);
   }
 
-  /** The origin follows the sequence number, where release 0.2.0 ignores it. */
+  /** The origin follows the sequence number. */
   private static TimedKey withOrigin(TimedKey key, Origin origin) {
     return new TimedKey(
         key.kind(),

@@ -81,8 +81,7 @@ final class Subscriptions<K, F, T>
   @Override
   public void onSecond(Element<F, Update<T>> change) {
     TimedKey cursor = TimedKey.of(EntryKind.STATE, change.key().bytes(right.keyCodec()));
-    long maxBytes = context.mayDefer() ? PAGE_BYTES : Long.MAX_VALUE;
-    if (answerPage(change.with(change.value().after()), cursor, new byte[0], maxBytes)) {
+    if (answerPage(change.with(change.value().after()), cursor, new byte[0])) {
       cursors.add(cursor);
     }
   }
@@ -107,8 +106,7 @@ final class Subscriptions<K, F, T>
     if (!answerPage(
         new Element<>(key, rowOf(key), timestampMs, Fields.headers(in)),
         cursor.key(),
-        firstSubscriber,
-        PAGE_BYTES)) {
+        firstSubscriber)) {
       state.delete(cursor.key());
     }
   }
@@ -122,8 +120,7 @@ final class Subscriptions<K, F, T>
   }
 
   /** Returns whether subscribers are left; the cursor is stored then. */
-  private boolean answerPage(
-      Element<F, Datum<T>> row, TimedKey cursor, byte[] firstSubscriber, long maxBytes) {
+  private boolean answerPage(Element<F, Datum<T>> row, TimedKey cursor, byte[] firstSubscriber) {
     KeyRange rest =
         KeyRange.of(
             TimedKey.of(EntryKind.SUBSCRIPTION, cursor.key(), firstSubscriber).bytes(),
@@ -132,7 +129,7 @@ final class Subscriptions<K, F, T>
     long bytes = 0;
     for (TimedEntry subscription : state.scan(rest)) {
       byte[] subscriber = subscription.key().rest();
-      if (bytes >= maxBytes) {
+      if (bytes >= PAGE_BYTES) {
         byte[] value =
             new Fields.Writer().number(row.timestampMs()).bytes(subscriber).rest(headers).done();
         state.put(cursor, value, state.get(cursor) == null);

@@ -48,7 +48,7 @@ public final class TimedState {
    * Before each seal, so that no restart or upgrade opens a closed window again.
    *
    * @param isPassing the inputs are beyond this time, whose entries are due one by one. It adds a
-   *     byte, which release 0.3.0 ignores.
+   *     byte.
    */
   public void storeTime(long timeMs, boolean isPassing) {
     if (state.isChanged()) {

@@ -1,6 +1,5 @@
 package io.gofka.streams.status;
 
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.topology.Graph;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
  * @param identity stays the same until a reset
  * @param versions the one that was written last comes last
  * @param reports the last of each instance, also of those that have died
- * @param doubts those that nobody has answered
  * @param unreadVersions why versions are missing above: a key and a reason each
  * @param unreadReports the same for reports
  */
@@ -23,8 +21,6 @@ public record Application(
     List<AppVersion> versions,
     List<InstanceReport> reports,
     Optional<LastStop> lastStop,
-    Strictness strictness,
-    List<Doubt> doubts,
     List<String> unreadVersions,
     List<String> unreadReports) {
   /** A report this old is of an instance that has died. It isn't shown, and is deleted. */

@@ -76,7 +76,7 @@ public record Applications(Gofka kafka) {
     return read(reader.topic(), offset, () -> true, reader::add);
   }
 
-  /** What {@code APP.dropcounts} has. An application of release 0.3.0 has no such topic. */
+  /** What {@code APP.dropcounts} has. Empty while that topic is missing. */
   public Uni<StoredDrops> drops(Application app) {
     if (app.identity().isEmpty()) {
       return Uni.createFrom().item(StoredDrops.NONE);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * <p>Each opening of a task has its own key, {@code IDENTITY/INPUT/OPENING}, and so needn't read
  * anything before it counts. The totals are the sum over all keys. The identity keeps out the
- * counts from before a reset by release 0.3.0, which doesn't delete this topic.
+ * counts from before a reset that has left this topic.
  *
  * <p>The counts are not in {@code APP.streams}, because the open transaction of a dead instance
  * would hide all later reports there, and each reader would have to fetch a day of markers.

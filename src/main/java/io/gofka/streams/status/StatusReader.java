@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Folds the records of {@code APP.streams}, in bounded memory. Never throws: it ignores keys that
@@ -39,9 +38,6 @@ public final class StatusReader {
   private final LastValues versions = new LastValues(StatusRecords.VERSION);
   private final LastValues reports = new LastValues(StatusRecords.INSTANCE);
   private final LastValues stops = new LastValues(LastStop.KEY, 1);
-  private final LastValues doubts = new LastValues(StatusRecords.DOUBT);
-  private final LastValues strictness = new LastValues(Strictness.KEY, 1);
-  private final LastValues times = new LastValues(TimeRecords.TIMES, 1);
   private Optional<UUID> identity = Optional.empty();
   private int recordsWithoutIdentity;
 
@@ -64,12 +60,8 @@ public final class StatusReader {
     }
     versions.maybePut(text, value);
     reports.maybePut(text, value);
-    doubts.maybePut(text, value);
-    switch (text) {
-      case LastStop.KEY -> stops.maybePut(text, value);
-      case Strictness.KEY -> strictness.maybePut(text, value);
-      case TimeRecords.TIMES -> times.maybePut(text, value);
-      default -> {}
+    if (text.equals(LastStop.KEY)) {
+      stops.maybePut(text, value);
     }
   }
 
@@ -92,23 +84,8 @@ public final class StatusReader {
         versions.read((hash, json) -> VersionJson.read(application, hash, json), unreadVersions),
         reports.read(ReportJson::read, unreadReports),
         stops.read((key, json) -> LastStop.read(json), unreadReports).stream().findAny(),
-        strictness(),
-        doubts.read((id, json) -> DoubtJson.read(json), unreadReports),
         unreadVersions,
         unreadReports);
-  }
-
-  /** A record that can't be read counts as strict. */
-  private Strictness strictness() {
-    List<String> unread = new ArrayList<>();
-    List<Strictness> stored = strictness.read((key, json) -> Strictness.read(json), unread);
-    boolean hasRunStrictly =
-        Stream.of(stops, times)
-            .map(last -> last.read((key, json) -> json.isTrue(Strictness.MAY_BE_LENIENT), unread))
-            .anyMatch(marks -> marks.contains(false));
-    return hasRunStrictly || !unread.isEmpty()
-        ? Strictness.STRICT
-        : stored.stream().findAny().orElse(Strictness.UNKNOWN);
   }
 
   /** The last value of each key that has a prefix, in the order in which they were written. */

@@ -3,7 +3,6 @@ package io.gofka.streams.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.client.value.RecordToSend.EncodedRecord;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.topology.InternalTopics;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -25,7 +24,6 @@ public record StatusRecords(String application) {
   static final String RESET = "reset/";
   static final String VERSION = "version/";
   static final String INSTANCE = "instance/";
-  static final String DOUBT = "doubt/";
   static final int FORMAT = 1;
 
   /** Of all that instances propose, the first in the topic counts. */
@@ -51,26 +49,16 @@ public record StatusRecords(String application) {
     return record(INSTANCE + instance, null, timestampMs);
   }
 
+  public EncodedRecord stop(LastStop stop) {
+    return record(LastStop.KEY, stop.toJson(), stop.timestampMs());
+  }
+
   /**
-   * @param strictness as far as the instance knows it. A strict stop keeps the application strict.
+   * Only instances of release 0.5.0 read this record, and it must precede the first version.
+   * Without it, they would go on where they can't tell whether their results are right.
    */
-  public EncodedRecord stop(LastStop stop, Strictness strictness) {
-    JsonObject value =
-        stop.toJson().put(Strictness.MAY_BE_LENIENT, strictness != Strictness.STRICT);
-    return record(LastStop.KEY, value, stop.timestampMs());
-  }
-
-  public EncodedRecord strictness(Strictness strictness, long timestampMs) {
-    return record(Strictness.KEY, strictness.toJson(), timestampMs);
-  }
-
-  public EncodedRecord doubt(Doubt doubt, long timestampMs) {
-    return record(DOUBT + DoubtJson.idOf(doubt.subject()), DoubtJson.of(doubt), timestampMs);
-  }
-
-  /** The tombstone of a doubt. */
-  public EncodedRecord answered(Doubt.Subject subject, long timestampMs) {
-    return record(DOUBT + DoubtJson.idOf(subject), null, timestampMs);
+  public EncodedRecord strictness(long timestampMs) {
+    return record("strictness", new JsonObject(), timestampMs);
   }
 
   /** The tombstone of the {@link LastStop}. */

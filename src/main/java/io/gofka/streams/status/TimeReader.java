@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.TimeHeader;
-import io.gofka.streams.task.WriterLead;
-import io.gofka.streams.topology.Graph;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +32,7 @@ public final class TimeReader {
    * @param header with the highest floor so far
    * @param timestampMs about when the last header was read
    */
-  public record Note(TimeHeader header, WriterLead lead, long timestampMs) {}
+  public record Note(TimeHeader header, long timestampMs) {}
 
   /** By input and writer. */
   private final Map<String, Map<String, Note>> notes = new TreeMap<>();
@@ -43,9 +41,6 @@ public final class TimeReader {
   private final Map<String, Long> withoutTimes = new HashMap<>();
 
   private Optional<OutputTimes> times = Optional.empty();
-
-  /** The value of the version that was started last; {@code null} without a version. */
-  private byte[] version;
 
   private long completeMs = Times.NONE;
   private long refusedCompleteMs = Times.NONE;
@@ -81,8 +76,6 @@ public final class TimeReader {
         times.ifPresent(next::raiseTo);
         times = Optional.of(next);
         ranAtMs = Math.max(ranAtMs, writtenAtMs);
-      } else if (key.startsWith(StatusRecords.VERSION)) {
-        version = record.value();
       } else if (key.equals(TimeRecords.COMPLETE)) {
         long untilMs = Fields.parse(record.value()).count("untilMs");
         refusedCompleteMs = untilMs > latestMs ? untilMs : Times.NONE;
@@ -124,12 +117,7 @@ public final class TimeReader {
             before == null ? floorMs : Math.max(floorMs, before.header().floorMs()),
             fields.texts("upstream", TimeHeader.MAX_UPSTREAM));
     if (header.isValid() && (before != null || ofTopic.size() < MAX_WRITERS)) {
-      var lead =
-          new WriterLead(
-              fields.isTrue("hasFollowed"),
-              fields.optional("recentMs", fields::count).orElse(Times.NONE));
-      ofTopic.put(
-          writer, new Note(header, before == null ? lead : lead.plus(before.lead()), writtenAtMs));
+      ofTopic.put(writer, new Note(header, writtenAtMs));
     }
   }
 
@@ -144,16 +132,6 @@ public final class TimeReader {
 
   public Optional<OutputTimes> times() {
     return times;
-  }
-
-  /** Decodes the version that was started last; empty if there is none, or it can't be read. */
-  public Optional<Graph> lastGraph(String application) {
-    try {
-      return Optional.ofNullable(version)
-          .map(value -> VersionJson.read(application, "", Fields.parse(value)).graph());
-    } catch (IllegalArgumentException unreadable) {
-      return Optional.empty();
-    }
   }
 
   /** By writer. */
@@ -176,7 +154,7 @@ public final class TimeReader {
     return ranAtMs;
   }
 
-  /** As in a rolling upgrade from release 0.3.0. The times of that instance's tasks stand. */
+  /** As while a version {@code withoutTimeHeader} runs. The times of its tasks stand. */
   public boolean hasInstanceWithoutTimes() {
     return !withoutTimes.isEmpty();
   }

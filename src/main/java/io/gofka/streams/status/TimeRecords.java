@@ -2,18 +2,13 @@ package io.gofka.streams.status;
 
 import io.gofka.client.Header;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
-import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TimeHeader;
-import io.gofka.streams.task.WriterLead;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/**
- * Makes the records of {@code APP.streams} that {@link TimeReader} reads. Release 0.3.0 ignores
- * their keys.
- */
+/** Makes the records of {@code APP.streams} that {@link TimeReader} reads. */
 public record TimeRecords(String application) {
   static final String TIMES = "times";
   static final String COMPLETE = "complete";
@@ -25,7 +20,7 @@ public record TimeRecords(String application) {
   }
 
   public EncodedRecord times(OutputTimes times, long timestampMs) {
-    return record(TIMES, times.toJson().put(Strictness.MAY_BE_LENIENT, true), timestampMs);
+    return record(TIMES, times.toJson(), timestampMs);
   }
 
   /** The inputs have all records before a time. The last such record counts. */
@@ -34,15 +29,10 @@ public record TimeRecords(String application) {
   }
 
   /** An instance has read this header in an input. */
-  public EncodedRecord writer(String topic, TimeHeader header, WriterLead lead, long timestampMs) {
+  public EncodedRecord writer(String topic, TimeHeader header, long timestampMs) {
     JsonObject value =
         OutputTimes.json(OutputTime.at(header.floorMs()))
             .put("upstream", new JsonArray(header.upstream()));
-    if (lead.hasFollowed()) {
-      value.put("hasFollowed", true);
-    } else if (lead.recentMs() != Times.NONE) {
-      value.put("recentMs", lead.recentMs());
-    }
     return record(writerKey(topic, header.application()), value, timestampMs);
   }
 

@@ -34,10 +34,9 @@ final class DelayedStream<K, V> extends DelayedLane {
   private final Codec<K> keyCodec;
   private final Codec<V> codec;
   private final PlainValues<V> plainValues;
-  private final PlainValues<V> withoutBeans;
   private final boolean canHoldInput;
 
-  /** Stamps need no {@link StampRelay}, which an instance of release 0.3.0 lacks. */
+  /** Stamps reach the awaited lanes without a {@link StampRelay}. */
   private final boolean isDirect;
 
   private final Optional<StreamCodecs.Input<V>> inputTopic;
@@ -60,7 +59,6 @@ final class DelayedStream<K, V> extends DelayedLane {
     this.inputTopic = codecs.input();
     this.codec = PlacedCodec.value(codecs.value(), changelog + "." + name);
     this.plainValues = way.plainValues();
-    this.withoutBeans = plainValues.withoutBeans();
     this.canHoldInput = task.layout().topology().joins().canHoldInput(way);
     this.isDirect = task.layout().topology().joins().awaitsOnlyDirectResults(way);
   }
@@ -112,7 +110,6 @@ final class DelayedStream<K, V> extends DelayedLane {
   void beforeCall(Element<?, ?> record) {
     if (!task.heldBeforeCalls.isEmpty()
         && task.heldBeforeCalls.containsKey(way)
-        && task.mayDefer
         && !(task.step instanceof CallQueue.Entry)
         && !hasWaited()
         && !goesFirst(record)) {
@@ -200,7 +197,7 @@ final class DelayedStream<K, V> extends DelayedLane {
   private byte[] bytesOf(Element<K, V> record) {
     V value = record.value();
     if (codec instanceof PlainValues) {
-      return (holdsBeans(record) ? withoutBeans : codec).encode(value);
+      return codec.encode(value);
     }
     if (hasPlainItems() && inputTopic.isEmpty()) {
       return new Fields.Writer()
@@ -211,16 +208,6 @@ final class DelayedStream<K, V> extends DelayedLane {
     return inputTopic.isPresent()
         ? PlacedCodec.withIdsInData(task.step.origin(), inputTopic.get().topic()).value()
         : Datum.encode(value, codec);
-  }
-
-  /** See {@link Task#setAllReadBeans}. A wait that might not end would be worse. */
-  private boolean holdsBeans(Element<K, V> record) {
-    return !task.allReadBeans
-        && canHoldInput
-        && isDirect
-        && !hasBacklog()
-        && task.step.equals(task.chosen)
-        && record.timestampMs() <= task.chosenPlace.orderMs();
   }
 
   /** {@code null} for a tombstone that only an earlier version of the application has wanted. */

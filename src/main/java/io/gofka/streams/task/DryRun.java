@@ -16,51 +16,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out whether a sampled record of another partition reaches an operator, by running the
+ * Finds out whether a sampled record of another partition may reach an operator, by running the
  * functions on its way. It changes no state, and runs neither {@code peek} nor {@code mapAsync}.
  */
 record DryRun(TaskContext task, Map<Node, Stage> stages, StoredRecord record) {
-  /** In the order of certainty. */
-  enum Reach {
-    NO,
-    /** Only the record's own task can tell. */
-    PERHAPS,
-    YES;
-
-    Reach or(Reach other) {
-      return compareTo(other) > 0 ? this : other;
-    }
-
-    Reach and(Reach other) {
-      return compareTo(other) < 0 ? this : other;
-    }
-  }
-
   /**
-   * @param unknown whether further results come, which only the record's own task can compute
+   * @param mayHaveMore further results may come, which only the record's own task can compute
    */
-  private record Flow(List<Element<?, ?>> known, Reach unknown) {
-    static final Flow NONE = new Flow(List.of(), Reach.NO);
+  private record Flow(List<Element<?, ?>> known, boolean mayHaveMore) {
+    static final Flow NONE = new Flow(List.of(), false);
 
-    Reach reach() {
-      return known.isEmpty() ? unknown : Reach.YES;
+    boolean mayHaveAny() {
+      return mayHaveMore || !known.isEmpty();
     }
 
     Flow plus(Flow other) {
       List<Element<?, ?>> all = new ArrayList<>(known);
       all.addAll(other.known);
-      return new Flow(all, unknown.or(other.unknown));
+      return new Flow(all, mayHaveMore || other.mayHaveMore);
     }
   }
 
-  /** Whether the record reaches any of these inputs. */
-  Reach reach(List<Node.Input> inputs) {
-    return inputs.stream().map(this::reach).reduce(Reach.NO, Reach::or);
+  /** False only if the record is certain to reach none of these inputs. */
+  boolean mayReach(List<Node.Input> inputs) {
+    return inputs.stream().anyMatch(this::mayReach);
   }
 
-  private Reach reach(Node.Input input) {
+  private boolean mayReach(Node.Input input) {
     try {
-      return flowFrom(input.node()).reach();
+      return flowFrom(input.node()).mayHaveAny();
     } catch (OutOfMemoryError fatal) {
       throw fatal;
     } catch (Throwable failure) {
@@ -69,9 +53,7 @@ record DryRun(TaskContext task, Map<Node, Stage> stages, StoredRecord record) {
       }
       // Unless the policy drops the sampled record, its own task tries it until it succeeds.
       HandlerPolicy.End end = task.setup.policy().end();
-      return end == HandlerPolicy.End.SKIP || end == HandlerPolicy.End.DEAD_LETTER
-          ? Reach.NO
-          : Reach.PERHAPS;
+      return end != HandlerPolicy.End.SKIP && end != HandlerPolicy.End.DEAD_LETTER;
     }
   }
 
@@ -87,14 +69,8 @@ record DryRun(TaskContext task, Map<Node, Stage> stages, StoredRecord record) {
     return switch (node.results()) {
       case UNCHANGED -> in;
       case COMPUTABLE ->
-          new Flow(
-              stages.get(node).resultsFor(in.known(), origin()), in.unknown().and(Reach.PERHAPS));
-      case UNKNOWN ->
-          new Flow(
-              List.of(),
-              task.layout().topology().placement().changesRowForEachRecord(node)
-                  ? in.reach()
-                  : in.reach().and(Reach.PERHAPS));
+          new Flow(stages.get(node).resultsFor(in.known(), origin()), in.mayHaveMore());
+      case UNKNOWN -> new Flow(List.of(), in.mayHaveAny());
     };
   }
 
@@ -117,6 +93,6 @@ record DryRun(TaskContext task, Map<Node, Stage> stages, StoredRecord record) {
             reader.keepsTombstones() ? Optional.of(value) : value,
             source.timestamp().map(of -> Times.of(of.apply(value))).orElse(read.timestampMs()),
             read.headers());
-    return new Flow(List.of(element), Reach.NO);
+    return new Flow(List.of(element), false);
   }
 }

@@ -473,8 +473,7 @@ final class Input<K, V> {
         return false;
       }
       if (header != null) {
-        bounds.onHeader(
-            header, record.offset(), WriterLead.of(header, record.timestampMs(), task.now()));
+        bounds.onHeader(header, record.offset());
         header = null;
       }
       // A time that counts nowhere is committed, too, and a later version with windows begins

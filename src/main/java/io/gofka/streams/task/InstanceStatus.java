@@ -12,13 +12,12 @@ public record InstanceStatus(
     State state,
     Optional<Throwable> failure,
     Optional<String> problem,
-    List<String> doubts,
     boolean isConnected,
     List<TaskStatus> all)
     implements StreamsStatus {
   /** Of an instance that runs. */
   public InstanceStatus(List<TaskStatus> all) {
-    this(State.RUNNING, Optional.empty(), Optional.empty(), List.of(), true, all);
+    this(State.RUNNING, Optional.empty(), Optional.empty(), true, all);
   }
 
   @Override
@@ -48,7 +47,6 @@ public record InstanceStatus(
               time));
     }
     problem.ifPresent(text -> table.append(text).append('\n'));
-    doubts.forEach(text -> table.append("Doubt: ").append(text).append('\n'));
     return table.toString();
   }
 }

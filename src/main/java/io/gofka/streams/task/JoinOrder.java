@@ -207,7 +207,7 @@ final class JoinOrder {
     }
     candidates.sort(EARLIEST);
     for (Lane lane : candidates) {
-      if (lane.next.orderMs() == Times.NONE || lane.isChosen() || !task.mayDefer) {
+      if (lane.next.orderMs() == Times.NONE || lane.isChosen()) {
         return choose(lane);
       }
       if (isBehindAnother(lane)) {

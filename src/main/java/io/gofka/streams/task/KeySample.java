@@ -53,7 +53,7 @@ public final class KeySample {
   private final Set<String> withForeignKeys = new HashSet<>();
 
   /** By pairs of topics. Worked out again when the sample has grown by an eighth. */
-  private final Map<List<String>, List<Long>> differing = new HashMap<>();
+  private final Map<List<String>, Boolean> differing = new HashMap<>();
 
   private long records;
   private long comparedAtRecords;
@@ -217,33 +217,27 @@ public final class KeySample {
   }
 
   /**
-   * The hashes of the keys that two topics have in different partitions; empty unless there are so
-   * many that the topics follow different rules. Two different hash functions part at least half of
-   * the keys, so a third is enough.
+   * Whether two topics have so many keys in different partitions that they follow different rules.
+   * Two different hash functions part at least half of the keys, so a third is enough.
    */
-  synchronized List<Long> keysApart(Source<?, ?> one, Source<?, ?> other) {
+  synchronized boolean haveKeysApart(Source<?, ?> one, Source<?, ?> other) {
     return differing.computeIfAbsent(
         List.of(one.topicName(), other.topicName()),
         topics -> differ(places.get(topics.get(0)), places.get(topics.get(1))));
   }
 
-  /** Changes whenever {@link #keysApart} may change. */
-  synchronized long comparedAtRecords() {
-    return comparedAtRecords;
-  }
-
-  private static List<Long> differ(Map<Long, BitSet> one, Map<Long, BitSet> other) {
+  private static boolean differ(Map<Long, BitSet> one, Map<Long, BitSet> other) {
     int common = 0;
-    List<Long> apart = new ArrayList<>();
+    int apart = 0;
     for (Map.Entry<Long, BitSet> key : one.entrySet()) {
       BitSet there = other.get(key.getKey());
       if (there != null && !there.isEmpty() && !key.getValue().isEmpty()) {
         common++;
         if (!key.getValue().intersects(there)) {
-          apart.add(key.getKey());
+          apart++;
         }
       }
     }
-    return apart.size() >= MIN_DIFFERING_KEYS && 3 * apart.size() > common ? apart : List.of();
+    return apart >= MIN_DIFFERING_KEYS && 3 * apart > common;
   }
 }

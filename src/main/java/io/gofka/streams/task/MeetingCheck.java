@@ -5,7 +5,6 @@ import io.gofka.common.ShellCommand;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.state.StoreException;
-import io.gofka.streams.task.DryRun.Reach;
 import io.gofka.streams.task.PlacementComparisons.Side;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Placement;
@@ -13,16 +12,13 @@ import io.gofka.streams.topology.Source;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Stops a task at a record that would miss records of its key in a {@link Placement.Meeting},
  * because the {@link KeySample} has those in another partition. The failure policy doesn't apply.
- * If those records may be dropped on their way, a lenient application goes on with a {@link Doubt}.
  */
 final class MeetingCheck {
   /** The records of one key, from a topic to some inputs of a node. */
@@ -34,10 +30,7 @@ final class MeetingCheck {
   /** How many of the sample's records have been looked at without a stop. */
   private final Map<Way, Integer> passed = new HashMap<>();
 
-  private final Set<Doubt.Subject> doubted = new HashSet<>();
-  private final List<Doubt> untold = new ArrayList<>(0);
   private PlacementComparisons comparisons;
-  private boolean isLenient;
 
   /** {@code null} where nothing is checked. */
   private KeySample sample;
@@ -48,9 +41,8 @@ final class MeetingCheck {
     this.task = task;
   }
 
-  void use(KeySample shared, List<Stage> all, boolean lenient) {
-    isLenient = lenient;
-    comparisons = new PlacementComparisons(shared, this::reach);
+  void use(KeySample shared, List<Stage> all) {
+    comparisons = new PlacementComparisons(shared, this::mayReach);
     stages = all.stream().collect(Collectors.toMap(stage -> stage.node, stage -> stage));
     sample = shared.partitions().isEmpty() ? null : shared;
   }
@@ -114,26 +106,20 @@ final class MeetingCheck {
       BitSet found = sample.partitionsOf(partner, hash);
       boolean mayBeElsewhere =
           found.isEmpty()
-              ? meeting.own().stream().noneMatch(each -> sample.keysApart(each, partner).isEmpty())
+              ? meeting.own().stream().allMatch(each -> sample.haveKeysApart(each, partner))
               : !found.get(task.id.partition());
       if (!mayBeElsewhere || hasRow(meeting, key)) {
         continue;
       }
       List<Node.Input> others = new ArrayList<>(node.inputs());
       others.remove(port);
-      Side ofPartner = new Side(partner, others);
       if (!found.isEmpty()) {
         checkOtherPartitions(node, meeting, new Way(partner, hash, others), "is in");
-      } else if (!isExpectedHere(partner, key) || !comparisons.isPlacedAsExpected(ofPartner)) {
-        boolean isCertain =
-            isLenient // Any other application stops in both cases.
-                && meeting.own().stream()
-                    .allMatch(
-                        each -> comparisons.areCertainlyApart(new Side(each, own), ofPartner));
-        onSplit(
+      } else if (!isExpectedHere(partner, key)
+          || !comparisons.isPlacedAsExpected(new Side(partner, others))) {
+        throw stop(
             node,
             meeting,
-            isCertain ? Reach.YES : Reach.PERHAPS,
             "may be in another partition of %s, as many keys are".formatted(partner.topicName()));
       }
     }
@@ -148,56 +134,15 @@ final class MeetingCheck {
     }
     for (StoredRecord record :
         sample.recordsOf(way.source(), way.hash(), passed.getOrDefault(way, 0))) {
-      if (others.get(record.partition())) {
-        onSplit(
-            node,
-            meeting,
-            reach(record, way.inputs()),
-            "%s %s-%s".formatted(isIn, record.topic(), record.partition()));
+      if (others.get(record.partition()) && mayReach(record, way.inputs())) {
+        throw stop(node, meeting, "%s %s-%s".formatted(isIn, record.topic(), record.partition()));
       }
       passed.merge(way, 1, Integer::sum);
     }
   }
 
-  private Reach reach(StoredRecord record, List<Node.Input> inputs) {
-    return new DryRun(task, stages, record).reach(inputs);
-  }
-
-  /**
-   * @param reach whether the records of the other partition come to the node
-   */
-  private void onSplit(Node node, Placement.Meeting meeting, Reach reach, String where) {
-    if (reach == Reach.NO) {
-      return;
-    }
-    if (!isLenient
-        || (reach == Reach.YES && !task.layout().topology().placement().isProcessor(node))) {
-      throw stop(node, meeting, where);
-    }
-    var subject = new Doubt.Subject(Doubt.Kind.MISPLACED_KEYS, meeting.topics());
-    if (doubted.add(subject)) {
-      untold.add(
-          new Doubt(
-              subject,
-              "The key at %s %s. Results are right if the records of one of the partitions are dropped before %s, or ignored there. If so, set GOFKA_STREAMS_TRUST_PARTITIONING=%s or app.trustPartitioning(…). Otherwise results are wrong. %s"
-                  .formatted(
-                      StepRunner.place(task.step),
-                      where,
-                      node,
-                      String.join(",", meeting.topics()),
-                      remedy(meeting))));
-    }
-  }
-
-  boolean hasUntoldDoubts() {
-    return !untold.isEmpty();
-  }
-
-  void tellDoubts() {
-    if (hasUntoldDoubts()) {
-      untold.forEach(doubt -> task.effects.add(new TaskEffect.Doubted(doubt)));
-      untold.clear();
-    }
+  private boolean mayReach(StoredRecord record, List<Node.Input> inputs) {
+    return new DryRun(task, stages, record).mayReach(inputs);
   }
 
   /** A producer may write each row to all partitions, and the sample may lack some of them. */

@@ -89,14 +89,10 @@ final class PartitionBounds {
   }
 
   /** Of the next record. The writer holds time back at once, and its floor counts behind it. */
-  void onHeader(TimeHeader header, long offset, WriterLead lead) {
+  void onHeader(TimeHeader header, long offset) {
     if (!settings.ignoredWriters().contains(header.application())) {
       times.putIfAbsent(header.application(), OutputTime.NONE);
-      TaskEffect.HeaderRead before = untold.get(header.application());
-      untold.put(
-          header.application(),
-          new TaskEffect.HeaderRead(
-              topic(), header, before == null ? lead : lead.plus(before.lead())));
+      untold.put(header.application(), new TaskEffect.HeaderRead(topic(), header));
       lastHeader = header;
       lastHeaderOffset = offset;
       known.computeIfPresent(

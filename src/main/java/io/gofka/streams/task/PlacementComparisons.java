@@ -3,7 +3,6 @@ package io.gofka.streams.task;
 import static io.gofka.streams.task.KeySample.MIN_DIFFERING_KEYS;
 
 import io.gofka.client.value.StoredRecord;
-import io.gofka.streams.task.DryRun.Reach;
 import io.gofka.streams.topology.Node;
 import io.gofka.streams.topology.Source;
 import java.util.HashMap;
@@ -11,11 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /**
  * What the sampled records that come to a join say about a key that the {@link KeySample} lacks,
- * when two topics have many {@link KeySample#keysApart}.
+ * when two topics {@link KeySample#haveKeysApart}.
  */
 final class PlacementComparisons {
   /** The records of a topic on their way to some inputs of the join. */
@@ -31,15 +30,12 @@ final class PlacementComparisons {
   }
 
   private final KeySample sample;
-  private final BiFunction<StoredRecord, List<Node.Input>, Reach> dryRun;
+  private final BiPredicate<StoredRecord, List<Node.Input>> mayReach;
   private final Map<Side, Tally> tallies = new HashMap<>();
 
-  /** By pairs of sides: the last {@link KeySample#comparedAtRecords} that left the doubt. */
-  private final Map<List<Side>, Long> undecided = new HashMap<>();
-
-  PlacementComparisons(KeySample sample, BiFunction<StoredRecord, List<Node.Input>, Reach> dryRun) {
+  PlacementComparisons(KeySample sample, BiPredicate<StoredRecord, List<Node.Input>> mayReach) {
     this.sample = sample;
-    this.dryRun = dryRun;
+    this.mayReach = mayReach;
   }
 
   /**
@@ -58,35 +54,13 @@ final class PlacementComparisons {
     while (!tally.hasForeignKey && tally.records < sample.size(side.source())) {
       KeySample.Seen seen = sample.get(side.source(), tally.records);
       if (seen.isForeign()) {
-        tally.hasForeignKey = dryRun.apply(seen.record(), side.inputs()) != Reach.NO;
+        tally.hasForeignKey = mayReach.test(seen.record(), side.inputs());
       } else if (tally.expectedKeys.size() < MIN_DIFFERING_KEYS
-          && dryRun.apply(seen.record(), side.inputs()) != Reach.NO) {
+          && mayReach.test(seen.record(), side.inputs())) {
         tally.expectedKeys.add(seen.hash());
       }
       tally.records++;
     }
     return !tally.hasForeignKey && tally.expectedKeys.size() == MIN_DIFFERING_KEYS;
-  }
-
-  /** Whether many keys are certain to come to the join from two different partitions. */
-  boolean areCertainlyApart(Side one, Side other) {
-    Long comparedAtRecords = sample.comparedAtRecords();
-    if (comparedAtRecords.equals(undecided.get(List.of(one, other)))) {
-      return false;
-    }
-    long keys =
-        sample.keysApart(one.source(), other.source()).stream()
-            .filter(hash -> arrives(one, hash) && arrives(other, hash))
-            .limit(MIN_DIFFERING_KEYS)
-            .count();
-    if (keys < MIN_DIFFERING_KEYS) {
-      undecided.put(List.of(one, other), comparedAtRecords);
-    }
-    return keys == MIN_DIFFERING_KEYS;
-  }
-
-  private boolean arrives(Side side, long hash) {
-    return sample.recordsOf(side.source(), hash, 0).stream()
-        .anyMatch(record -> dryRun.apply(record, side.inputs()) == Reach.YES);
   }
 }

@@ -8,8 +8,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Tells who has written a record of a repartition topic before a join: the sender (4 bytes) and the
- * place in the order (8). It is where release 0.2.0 neither reads it nor passes it on: at the end
- * of an {@link Envelope.Data}, and in a header of a mark.
+ * place in the order (8). It is at the end of an {@link Envelope.Data}, and in a header of a mark.
  *
  * @param sender the partition of the sending task
  * @param orderMs the record's timestamp, or {@link Times#NONE} for a result of a lookup table. On a

@@ -170,7 +170,7 @@ final class Stage implements OperatorContext {
       graceWatch.onRecord(port, record.timestampMs(), atTimeMs, completeMs);
     }
     DelayedLane lane = delayedAt(port);
-    if (lane != null && (task.mayDefer || lane.hasBacklog()) && lane.add(record, atTimeMs)) {
+    if (lane != null && lane.add(record, atTimeMs)) {
       return;
     }
     if (lane != null && lane.way.input().isLookup()) {
@@ -400,11 +400,6 @@ final class Stage implements OperatorContext {
   @Override
   public void onUndo(Runnable action) {
     task.journal.onUndo(action);
-  }
-
-  @Override
-  public boolean mayDefer() {
-    return task.mayDefer;
   }
 
   @Override

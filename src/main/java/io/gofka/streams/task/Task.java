@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One partition of a subtopology: chooses the next record, moves time, and collects output, state
@@ -84,8 +83,6 @@ public final class Task {
    */
   private Map<TopicPartition, InputOffset> sealedOffsets = Map.of();
 
-  private Map<TopicPartition, InputOffset> committedOffsets;
-
   /** Of the sealed batch, by changelog; {@code null} when there is none. */
   private Map<TopicPartition, List<StateEntry>> sealedEntries;
 
@@ -96,7 +93,6 @@ public final class Task {
    */
   public Task(TaskId id, TaskSetup setup, Map<TopicPartition, InputOffset> offsets, Now now) {
     this.task = new TaskContext(id, setup, now);
-    this.committedOffsets = Map.copyOf(offsets);
     this.steps = new StepRunner(task);
     Map<Node, Stage> byNode = new LinkedHashMap<>();
     for (Node node : setup.layout().nodes(id)) {
@@ -148,14 +144,9 @@ public final class Task {
     return task.id;
   }
 
-  /**
-   * Before the first step. Without a sample, keys that producers have placed aren't compared.
-   *
-   * @param isLenient the task goes on with a {@link Doubt} where it can't tell whether a key is
-   *     split
-   */
-  public void checkKeysBy(KeySample sample, boolean isLenient) {
-    task.meetings.use(sample, stages, isLenient);
+  /** Before the first step. Without a sample, keys that producers have placed aren't compared. */
+  public void checkKeysBy(KeySample sample) {
+    task.meetings.use(sample, stages);
   }
 
   /**
@@ -188,30 +179,6 @@ public final class Task {
    */
   public void onLastRecord(long timestampMs) {
     task.lastRecordMs = timestampMs;
-  }
-
-  /**
-   * False while an instance of release 0.2.0 may get this task. No join waits for backlog then, a
-   * row's subscribers are answered in one step, and the task finishes the work that it has
-   * deferred.
-   */
-  public void setMayDefer(boolean mayDefer) {
-    task.mayDefer = mayDefer;
-  }
-
-  /**
-   * False while an instance of release 0.3.0 may get this task. It would stop at a stored JavaBean,
-   * so the input waits instead where it can.
-   */
-  public void setAllReadBeans(boolean allReadBeans) {
-    task.allReadBeans = allReadBeans;
-  }
-
-  /** Whether its committed, sealed or open offsets name {@link InputOffset#waiting} work. */
-  public boolean hasDeferredWork() {
-    return Stream.concat(committedOffsets.values().stream(), sealedOffsets.values().stream())
-            .anyMatch(offset -> !offset.waiting().isEmpty())
-        || inputs.keySet().stream().anyMatch(input -> !joins.waitingAt(input).isEmpty());
   }
 
   public void onFetchFailed(TopicPartition partition) {
@@ -382,7 +349,6 @@ public final class Task {
 
   public List<TaskEffect> takeEffects() {
     joins.askForBacklog();
-    task.meetings.tellDoubts();
     allInputs.forEach(Input::tellHeaders);
     if (progress.hasOutputs() && sealedEntries == null && !hasUncommittedWork()) {
       progress.onIdle();
@@ -432,11 +398,9 @@ public final class Task {
         || sealed.offset() != inputs.get(input).offset().offset();
   }
 
-  /** Whether the batch before has been committed, no call is open, and all doubts are told. */
+  /** Whether the batch before has been committed, and no call is open. */
   public boolean canSeal() {
-    return sealedEntries == null
-        && !task.meetings.hasUntoldDoubts()
-        && calling.stream().allMatch(stage -> stage.calls.isEmpty());
+    return sealedEntries == null && calling.stream().allMatch(stage -> stage.calls.isEmpty());
   }
 
   /** It can't be sealed before this time, because a call waits for its next try. */
@@ -520,7 +484,6 @@ public final class Task {
     task.setup.store().write(writes);
     task.states.values().forEach(BatchedState::onStored);
     sealedEntries = null;
-    committedOffsets = sealedOffsets;
     progress.onCommitted();
   }
 

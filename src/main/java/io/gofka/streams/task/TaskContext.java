@@ -46,12 +46,6 @@ final class TaskContext {
   private final boolean storesOrigins;
   private Now now;
 
-  /** See {@link Task#setMayDefer}. */
-  boolean mayDefer = true;
-
-  /** See {@link Task#setAllReadBeans}. */
-  boolean allReadBeans = true;
-
   /** See {@link Task#shareUnstorableResults}. */
   Map<JoinPlan.Delayed, String> unstorableResults = new HashMap<>();
 

@@ -39,13 +39,8 @@ public sealed interface TaskEffect {
   /**
    * An input has a header of an application that writes it. The owner notes a new writer before the
    * task seals its next batch, and adds it to the next {@link InputBounds}.
-   *
-   * @param lead of the records that have had headers since the last such effect
    */
-  record HeaderRead(String topic, TimeHeader header, WriterLead lead) implements TaskEffect {}
-
-  /** The task has gone on. The owner stores the doubt before the task seals its next batch. */
-  record Doubted(Doubt doubt) implements TaskEffect {}
+  record HeaderRead(String topic, TimeHeader header) implements TaskEffect {}
 
   /**
    * All results before these times are committed.

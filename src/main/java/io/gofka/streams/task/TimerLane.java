@@ -23,9 +23,7 @@ final class TimerLane extends ExpiryLane {
   boolean mayWait(long lastMs) {
     // A late record can set a timer that time has passed already. The next record could move it.
     boolean isOverdue = lastMs < stage.timeMs();
-    return task.mayDefer
-        && !isOverdue
-        && inputs.stream().noneMatch(input -> input.releasedMs > lastMs);
+    return !isOverdue && inputs.stream().noneMatch(input -> input.releasedMs > lastMs);
   }
 
   @Override

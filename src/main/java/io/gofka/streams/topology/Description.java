@@ -315,8 +315,7 @@ public final class Description implements Streams {
         policy,
         requiresKeys,
         Set.copyOf(trustedTopics),
-        time,
-        false);
+        time);
   }
 
   Node add(

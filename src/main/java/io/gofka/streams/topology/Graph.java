@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -116,25 +115,16 @@ public record Graph(
       // A very large version is read without its vertices, so its topics may lead anywhere.
       return internalTopics().contains(topic);
     }
-    Set<String> topics = resultsFrom(vertex -> vertex.reads().equals(topic));
-    topics.add(topic);
+    Set<String> topics = reachedFrom(topic);
     return other.vertices.stream().flatMap(Graph::resultsOf).anyMatch(topics::contains);
   }
 
-  /** Whether a processor, and so perhaps a wall-clock timer, leads to an output. */
-  public boolean mayWriteByWallClock(String output) {
-    return vertices.isEmpty()
-        || resultsFrom(vertex -> vertex.label().startsWith("process ")).contains(output);
-  }
-
-  /** The topics and changelogs that the results of some vertices reach. */
-  private Set<String> resultsFrom(Predicate<Vertex> isFirst) {
-    Set<String> topics = new HashSet<>();
+  /** A topic, and the topics and changelogs that its records reach. */
+  private Set<String> reachedFrom(String topic) {
+    Set<String> topics = new HashSet<>(Set.of(topic));
     Set<Integer> reached = new HashSet<>();
     for (Vertex vertex : vertices.stream().sorted(Comparator.comparingInt(Vertex::id)).toList()) {
-      if (isFirst.test(vertex)
-          || topics.contains(vertex.reads())
-          || vertex.inputs().stream().anyMatch(reached::contains)) {
+      if (topics.contains(vertex.reads()) || vertex.inputs().stream().anyMatch(reached::contains)) {
         reached.add(vertex.id());
         resultsOf(vertex).forEach(topics::add);
       }

@@ -33,14 +33,6 @@ public final class Layout {
    * @throws GofkaException.Refused when they don't fit each other, or the joins
    */
   public Layout(Topology topology, Map<String, Integer> existing) {
-    this(topology, existing, false);
-  }
-
-  /**
-   * @param acceptsJoinLimit a join that can't follow the {@link JoinPlan} takes the rows that are
-   *     there
-   */
-  public Layout(Topology topology, Map<String, Integer> existing, boolean acceptsJoinLimit) {
     this.topology = topology;
     this.existing = Map.copyOf(existing);
     for (Source<?, ?> source : topology.sources()) {
@@ -57,16 +49,11 @@ public final class Layout {
             .filter(fill -> existing.containsKey(fill.changelog()))
             .toList();
     fills.forEach(fill -> place(fill.state(), fill.inputs().get(0)));
-    Optional<String> limit = acceptsJoinLimit ? Optional.empty() : joinLimit();
+    Optional<String> limit = JoinLimits.find(this);
     if (limit.isPresent()) {
       throw new GofkaException.Refused(
           "A join would see rows of another time: " + limit.get(), null);
     }
-  }
-
-  /** Why a join can see rows of another time, and the remedy. */
-  public Optional<String> joinLimit() {
-    return JoinLimits.find(this);
   }
 
   /**

@@ -74,23 +74,16 @@ public final class Placement {
     for (Node node : topology.nodes()) {
       if (node.needsKeysTogether() && !hasInternalSource(node)) {
         node.state().ifPresent(state -> placedByProducer.add(state.changelog()));
-        findMeetings(node, hasState(node, STATES_OF_KEYS));
+        findMeetings(node, keepsStateOfKey(node));
       }
     }
   }
 
-  private boolean hasState(Node node, Set<NameKind> among) {
-    return node.state().map(state -> kinds.get(state.name())).filter(among::contains).isPresent();
-  }
-
-  /** Whether each record that comes to the node changes a row, whatever the user's functions do. */
-  public boolean changesRowForEachRecord(Node node) {
-    return hasState(node, Set.of(NameKind.TABLE, NameKind.AGGREGATE));
-  }
-
-  /** A processor may ignore the records that it gets. */
-  public boolean isProcessor(Node node) {
-    return hasState(node, Set.of(NameKind.PROCESS));
+  private boolean keepsStateOfKey(Node node) {
+    return node.state()
+        .map(state -> kinds.get(state.name()))
+        .filter(STATES_OF_KEYS::contains)
+        .isPresent();
   }
 
   private void findMeetings(Node node, boolean keepsStateOfKey) {

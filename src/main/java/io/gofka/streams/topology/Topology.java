@@ -27,7 +27,6 @@ public final class Topology {
   private final boolean requiresKeys;
   private final Set<String> trustedTopics;
   private final TimeSettings time;
-  private final boolean isStrict;
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
   private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
@@ -48,8 +47,7 @@ public final class Topology {
       HandlerPolicy policy,
       boolean requiresKeys,
       Set<String> trustedTopics,
-      TimeSettings time,
-      boolean isStrict) {
+      TimeSettings time) {
     this.name = name;
     this.nodes = nodes;
     this.names = names;
@@ -59,7 +57,6 @@ public final class Topology {
     this.requiresKeys = requiresKeys;
     this.trustedTopics = trustedTopics;
     this.time = time;
-    this.isStrict = isStrict;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
       Set<Source<?, ?>> before = new LinkedHashSet<>();
@@ -168,17 +165,8 @@ public final class Topology {
     return trustedTopics.contains(source.topicName());
   }
 
-  public boolean trustsAll(List<String> topics) {
-    return trustedTopics.containsAll(topics);
-  }
-
   public TimeSettings time() {
     return time;
-  }
-
-  /** Whether the instance stops or waits in doubt, whichever release has run the application. */
-  public boolean isStrict() {
-    return isStrict;
   }
 
   /** Adds the settings that system properties and environment variables can give. */
@@ -190,8 +178,7 @@ public final class Topology {
     Set<String> trusted = new HashSet<>(trustedTopics);
     trusted.addAll(
         namesIn(variables, "gofka.streams.trust.partitioning", "GOFKA_STREAMS_TRUST_PARTITIONING"));
-    boolean strict = variables.isTrue("gofka.streams.strict", "GOFKA_STREAMS_STRICT");
-    return changed.equals(time) && trusted.equals(trustedTopics) && strict == isStrict
+    return changed.equals(time) && trusted.equals(trustedTopics)
         ? this
         : new Topology(
             name,
@@ -202,8 +189,7 @@ public final class Topology {
             policy,
             requiresKeys,
             trusted,
-            changed,
-            strict);
+            changed);
   }
 
   private static List<String> namesIn(Variables variables, String property, String variable) {

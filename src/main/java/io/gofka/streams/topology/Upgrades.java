@@ -222,13 +222,13 @@ public final class Upgrades {
   }
 
   /** Whether the records in one of the {@link #unreadTopics} are a reason to refuse the start. */
-  public boolean mustBeEmpty(String topic) {
+  private boolean mustBeEmpty(String topic) {
     return !mayBeLeftByOldUpgrade(topic)
         || versions.stream().anyMatch(version -> version.leadsToResultsOf(next, topic));
   }
 
   /** Release 0.2.0, which has stored no codecs, has let upgrades abandon records. */
-  public boolean mayBeLeftByOldUpgrade(String topic) {
+  private boolean mayBeLeftByOldUpgrade(String topic) {
     return !versions.get(versions.size() - 1).internalTopics().contains(topic)
         && unused().stream()
             .noneMatch(

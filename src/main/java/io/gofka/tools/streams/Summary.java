@@ -8,7 +8,6 @@ import io.gofka.streams.status.InstanceReport;
 import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Reporter;
 import io.gofka.streams.status.StoredDrops;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.Drops;
 import io.gofka.streams.task.TimeWait;
 import io.gofka.streams.topology.TaskId;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
  * @param version the newest that runs; the newest of all when none does
  * @param silent instances that have died, or can't write their reports
  * @param stop of the last instance that has stopped by itself, unless an instance has started since
- * @param doubts see {@link io.gofka.streams.StreamsStatus#doubts}
  * @param tasks in the order of the graph, each before its standbys
  * @param operators by the id of their vertex; of the instances that run {@code version}
  * @param dropped of all instances, also of those that have stopped
@@ -42,7 +40,6 @@ public record Summary(
     List<Instance> running,
     List<Instance> silent,
     Optional<Stop> stop,
-    List<String> doubts,
     List<TaskRow> tasks,
     Map<Integer, InstanceReport.Operator> operators,
     List<Dropped> dropped,
@@ -134,7 +131,6 @@ public record Summary(
         instances(recent.subList(running.size(), recent.size()), timestampMs),
         app.lastStop()
             .map(last -> new Stop(last.cause(), Math.max(0, timestampMs - last.timestampMs()))),
-        app.doubts().stream().map(Doubt::text).toList(),
         tasks,
         operators,
         Dropped.of(drops, version, timestampMs),
@@ -233,7 +229,8 @@ public record Summary(
   }
 
   /**
-   * The total, or what the running tasks report if that is more: release 0.3.0 stores no counts.
+   * The total, or what the running tasks report if that is more: the stored counts may be
+   * unreadable.
    */
   public long late() {
     return Math.max(stored(Drops::late), reported(InstanceReport.Task::late));

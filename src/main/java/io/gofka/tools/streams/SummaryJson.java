@@ -31,9 +31,6 @@ public final class SummaryJson {
             .put("notes", new JsonArray(app.notes()));
     app.version().ifPresent(version -> json.put("version", version.hash()));
     app.stop().ifPresent(stop -> json.put("stopAgeMs", stop.ageMs()));
-    if (!app.doubts().isEmpty()) {
-      json.put("doubts", new JsonArray(app.doubts()));
-    }
     app.holder()
         .ifPresent(
             holder ->

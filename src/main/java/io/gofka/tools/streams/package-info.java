@@ -4,10 +4,10 @@
  * <ul>
  *   <li>A line's rate counts the records that its last operator gets.
  *   <li>Late and skipped records are counted since the first start or the last reset, once for each
- *       operator. The totals are committed with the offsets; instances of release 0.3.0 add nothing
- *       to them. In JSON, the totals are {@code dropped} and {@code totalLate}, while {@code late}
- *       and {@code skipped} of tasks and of the graph's operators begin at 0 when a task is opened.
- *       The totals count dead letters separately; {@code skipped} of a task includes them.
+ *       operator. The totals are committed with the offsets. In JSON, the totals are {@code
+ *       dropped} and {@code totalLate}, while {@code late} and {@code skipped} of tasks and of the
+ *       graph's operators begin at 0 when a task is opened. The totals count dead letters
+ *       separately; {@code skipped} of a task includes them.
  *   <li>With {@code ENOUGH GRACE} on each stream before an operator, none of its records would have
  *       been late, in whatever order the tasks had run.
  *   <li>{@code TIME} is how far the task's event time was behind the wall clock at the last report.

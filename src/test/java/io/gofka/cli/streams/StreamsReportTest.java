@@ -12,8 +12,6 @@ import io.gofka.streams.status.InstanceReport.Operator;
 import io.gofka.streams.status.LastStop;
 import io.gofka.streams.status.Shop;
 import io.gofka.streams.status.StoredDrops;
-import io.gofka.streams.status.Strictness;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.Drops;
 import io.gofka.streams.topology.TaskId;
 import io.gofka.tools.streams.Summary;
@@ -26,28 +24,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StreamsReportTest {
-  @Test
-  void doubtIsShownUntilItIsAnswered() {
-    var subject = new Doubt.Subject(Doubt.Kind.MISPLACED_KEYS, List.of("orders"));
-    var doubt = Shop.RECORDS.doubt(new Doubt(subject, "A key is in two partitions"), Shop.NOW_MS);
-    Summary app = Summary.of(Shop.readerOf(doubt).application(), StoredDrops.NONE, 0, Shop.NOW_MS);
-    StringWriter text = new StringWriter();
-
-    StreamsReport.printList(List.of(app), Terminal.of(new PrintWriter(text)));
-    StreamsReport.print(app, Terminal.of(new PrintWriter(text)));
-
-    assertEquals(
-        List.of(
-            "shop                 0      4    -     -  stopped, 1 doubt",
-            "shop: no instance runs, 4 tasks",
-            "Doubt: A key is in two partitions"),
-        text.toString().lines().skip(1).limit(3).toList());
-    assertEquals(
-        List.of("A key is in two partitions"),
-        SummaryJson.brief(app).getJsonArray("doubts").getList());
-    var answered = Shop.RECORDS.answered(subject, Shop.NOW_MS);
-    assertEquals(List.of(), Shop.readerOf(doubt, answered).application().doubts());
-  }
 
   private static InstanceReport report(
       String id, long ageMs, List<Operator> operators, InstanceReport.Task... tasks) {
@@ -94,9 +70,7 @@ class StreamsReportTest {
         new StoredDrops(
             List.of(new StoredDrops.Opening("a", first), new StoredDrops.Opening("b", second)),
             Optional.empty());
-    var stop =
-        Shop.RECORDS.stop(
-            new LastStop("map fails:\nbad order", Shop.NOW_MS - 4_000), Strictness.STRICT);
+    var stop = Shop.RECORDS.stop(new LastStop("map fails:\nbad order", Shop.NOW_MS - 4_000));
     Summary app = Summary.of(Shop.readerOf(stop).application(), drops, 0, Shop.NOW_MS);
     StringWriter text = new StringWriter();
 

@@ -16,12 +16,10 @@ import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.TaskId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -60,10 +58,6 @@ final class SimulatedGroup {
     TaskAssignment tasks =
         new TaskAssignment(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), false, false);
     boolean wantsRound = true;
-    boolean isOfOldRelease;
-
-    /** False as in release 0.3.0. */
-    boolean tellsJoins = true;
 
     private int assignedIn = -1;
 
@@ -77,29 +71,7 @@ final class SimulatedGroup {
 
     Joined joined() {
       byte[] told = membership.userData(layout, offsets, caughtUp);
-      if (!tellsJoins) {
-        int joins = layout.topology().subtopologies().size();
-        told = Arrays.copyOf(told, told.length - Integer.BYTES * (1 + joins));
-      }
-      return new Joined(
-          id,
-          Set.of(),
-          assigned.partitions(),
-          assignedIn,
-          isOfOldRelease ? withoutExtension(Subscription.decode(told)) : told);
-    }
-
-    private static byte[] withoutExtension(Subscription told) {
-      return new Subscription(
-              told.version(),
-              told.startedAtMs(),
-              told.parallelism(),
-              told.standbys(),
-              told.subtopologies(),
-              told.copies(),
-              told.promised(),
-              Optional.empty())
-          .encode();
+      return new Joined(id, Set.of(), assigned.partitions(), assignedIn, told);
     }
 
     /** Its inputs and changelogs. */

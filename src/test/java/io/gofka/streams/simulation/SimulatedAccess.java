@@ -1,6 +1,5 @@
 package io.gofka.streams.simulation;
 
-import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
@@ -121,13 +120,8 @@ final class SimulatedAccess implements ClusterAccess {
   @Override
   public Future<Void> send(List<EncodedRecord> records) {
     List<EncodedRecord> sent = List.copyOf(records);
-    if (sent.stream().map(EncodedRecord::topic).anyMatch(cluster::isReadOnly)) {
-      return Future.failedFuture(new GofkaException.AccessDenied("no right to write", null));
-    }
     Runnable append = () -> sent.forEach(record -> cluster.logOf(record).append(record, null));
-    return cluster
-        .sendsAllowed()
-        .compose(any -> change("sends " + sent.size() + " records", append));
+    return change("sends " + sent.size() + " records", append);
   }
 
   private Future<Void> change(String what, Runnable change) {

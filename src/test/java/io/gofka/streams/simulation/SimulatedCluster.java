@@ -11,7 +11,6 @@ import io.gofka.simulation.Violation;
 import io.gofka.simulation.World;
 import io.gofka.streams.task.TopicShape;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,8 +49,6 @@ final class SimulatedCluster {
   private final GroupOffsets offsets = new GroupOffsets();
   private final Changelogs changelogs = new Changelogs(this);
   private final Set<String> forbidden = new HashSet<>();
-  private final Set<String> readOnly = new HashSet<>();
-  private Future<Void> sendsAllowed = Future.succeededFuture();
   private final SimulatedGroup group;
 
   /** Each transaction of this application waits so long before it writes anything. */
@@ -95,30 +92,6 @@ final class SimulatedCluster {
   /** This application may neither describe nor read the topic. */
   void forbid(String topic) {
     forbidden.add(topic);
-  }
-
-  /** This application's records for the topic are refused, except in transactions. */
-  void makeReadOnly(String topic) {
-    readOnly.add(topic);
-  }
-
-  boolean isReadOnly(String topic) {
-    return readOnly.contains(topic);
-  }
-
-  void allow(String topic) {
-    forbidden.remove(topic);
-  }
-
-  /** Records outside transactions wait until the promise is completed. */
-  Promise<Void> holdSends() {
-    Promise<Void> allowed = Promise.promise();
-    sendsAllowed = allowed.future();
-    return allowed;
-  }
-
-  Future<Void> sendsAllowed() {
-    return sendsAllowed;
   }
 
   /** What this application gets for a request that names these topics; empty if it is allowed. */

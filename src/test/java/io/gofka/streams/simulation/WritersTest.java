@@ -20,7 +20,6 @@ import io.gofka.streams.KeyContext;
 import io.gofka.streams.Processor;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
-import io.gofka.streams.task.Doubt;
 import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.support.InCi;
@@ -201,9 +200,8 @@ class WritersTest {
     assertEquals(240, chain.total("out"));
   }
 
-  /** An instance that writes no header reports as an instance of release 0.3.0 does. */
   @Test
-  void writerWithAnOldInstanceWritesNoHeaderAndIsNotWaitedFor() {
+  void writerWithAnInstanceWithoutTimeHeaderWritesNoHeaderAndIsNotWaitedFor() {
     chain.start(first);
     chain.start(second);
     chain.sendUntil("09:01:30");
@@ -351,105 +349,6 @@ class WritersTest {
     Streams app = Streams.named("first");
     app.stream(numbers("in")).process("p", Codec.int64(), new TimerFirst()).to(numbers("mid"));
     return app;
-  }
-
-  private void assertDoubts(Doubt.Kind... kinds) {
-    assertEquals(List.of(kinds), Releases.doubts(chain.cluster, "second"));
-  }
-
-  @Test
-  void readerFrom030GoesOnAtResultsOfWallClockTimersUntilTheDoubtIsAnswered() {
-    Releases.run030(chain.cluster, second);
-    chain.send(0, at("02:00"));
-    chain.start(timerFirst());
-    chain.start(second);
-    chain.start(second);
-    assertCompleteAt("09:09");
-    assertDoubts(Doubt.Kind.WRITER_BEHIND_ITS_RECORDS);
-
-    chain.stop("second");
-    chain.start(second);
-    chain.append(numbers("in").record("other", 1L).partition(1), at("02:10"), List.of());
-    chain.sent++;
-    assertCompleteAt("09:18");
-    assertStatus("Doubt: Records that first has written to mid are far ahead");
-
-    chain.stop("second");
-    chain.environment = Map.of("GOFKA_STREAMS_IGNORE_WRITERS", "first");
-    chain.start(second);
-    chain.runUntil("09:19");
-    assertDoubts();
-  }
-
-  @Test
-  void readerFrom030WaitsOnceARecordHasFollowedTheWritersTimeAndKeepsItsDoubt() {
-    Releases.run030(chain.cluster, second);
-    chain.send(0, at("02:00"));
-    chain.start(timerFirst());
-    chain.start(second);
-    chain.runUntil("09:04");
-    assertDoubts(Doubt.Kind.WRITER_BEHIND_ITS_RECORDS);
-
-    chain.send(0, at("02:04"));
-    chain.runUntil("09:05");
-    chain.stop("second");
-    chain.start(second);
-    chain.runUntil("09:09");
-    assertStatus("waits for the application first");
-    assertEquals(1, chain.total("late"));
-    assertDoubts(Doubt.Kind.WRITER_BEHIND_ITS_RECORDS);
-  }
-
-  /** One task of the writer has live records, and the other is hours behind and writes nothing. */
-  @Test
-  void readerFrom030WaitsForAWriterWithoutAProcessor() {
-    Releases.run030(chain.cluster, second);
-    Streams app = Streams.named("first");
-    app.stream(numbers("in")).filter(number -> number > 0).to(numbers("mid"));
-    chain.start(app);
-    chain.start(second);
-    chain.append(numbers("in").record("key", 0L).partition(1), at("02:00"), List.of());
-    chain.send(0, at("09:00"));
-    chain.runUntil("09:01:30");
-    chain.send(1, at("02:01"));
-
-    assertCompleteAt("09:12");
-    assertDoubts();
-  }
-
-  @Test
-  void readerFrom030WaitsForAWriterWithAProcessorThatIsDown() {
-    Releases.run030(chain.cluster, second);
-    Streams app = Streams.named("first");
-    app.stream(numbers("in"))
-        .<Long, Long>process("p", Codec.int64(), (number, key) -> key.emit(number))
-        .to(numbers("mid"));
-    app.trustPartitioning(numbers("in"));
-    chain.start(app);
-    chain.start(second);
-    chain.sendUntil("09:02:30");
-    chain.stop("first");
-    chain.sendUntil("09:10");
-    chain.start(app);
-
-    assertCompleteAt("09:19");
-    assertDoubts();
-  }
-
-  @Test
-  void readerFrom030WithoutReadOnTheWritersStatusHasItsResultsAsBefore() {
-    Releases.run030(chain.cluster, second);
-    chain.clusterOf("second").forbid("first.streams");
-    stopWriterAtHalfPastTwo();
-
-    chain.runUntil("09:08");
-    assertEquals(24, chain.total("out"));
-    assertDoubts(Doubt.Kind.WRITER_UNREADABLE);
-    assertStatus("Allow Read on the topic first.streams");
-
-    chain.clusterOf("second").allow("first.streams");
-    chain.runUntil("09:09");
-    assertDoubts();
   }
 
   @Test

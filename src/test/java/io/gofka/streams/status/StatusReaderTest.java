@@ -58,8 +58,6 @@ class StatusReaderTest {
             List.of(VERSION),
             List.of(last),
             Optional.empty(),
-            Strictness.UNKNOWN,
-            List.of(),
             List.of(),
             List.of()),
         app);

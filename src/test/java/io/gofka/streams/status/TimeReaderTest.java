@@ -12,7 +12,6 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TimeHeader;
-import io.gofka.streams.task.WriterLead;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.TaskId;
@@ -56,8 +55,7 @@ class TimeReaderTest {
   }
 
   private static EncodedRecord note(String topic, String writer) {
-    return RECORDS.writer(
-        topic, new TimeHeader(writer, 7, List.of("before")), WriterLead.NONE, NOW_MS);
+    return RECORDS.writer(topic, new TimeHeader(writer, 7, List.of("before")), NOW_MS);
   }
 
   private static EncodedRecord report(String instance, long timestampMs) {

@@ -105,16 +105,16 @@ class DelayedStreamTest {
     return owner;
   }
 
-  /** The records wait across a reopening, until an instance of 0.2.0 joins the group. */
+  /** The records wait across a reopening, until the sender has caught up. */
   private static List<String> outputAfterWaiting(OwnedTask owner) {
     assertEquals(List.of(), OwnedTask.output(owner.runAndCommit()));
-    assertTrue(owner.task.hasDeferredWork());
+    assertTrue(owner.hasWaitingRecords());
     owner.openAgain();
     owner.fetch("in");
     owner.fetch("app.moved.repartition");
-    owner.task.setMayDefer(false);
+    owner.learnThatSendersHaveCaughtUp();
     List<String> output = OwnedTask.output(owner.runAndCommit());
-    assertFalse(owner.task.hasDeferredWork());
+    assertFalse(owner.hasWaitingRecords());
     return output;
   }
 
@@ -180,28 +180,6 @@ class DelayedStreamTest {
 
     assertEquals(list("k=B@5"), outputAfterWaiting(owner));
     assertEquals(List.of(), owner.take(TaskEffect.Warning.class));
-  }
-
-  @Test
-  void nothingWaitsBesideAnInstanceThatCannotReadTheQueue() {
-    var input = app.stream(Topic.ofStrings("in"));
-    OwnedTask owner = join(input, input);
-    owner.task.setMayDefer(false);
-    owner.fetch("in", "k=a@5");
-    SealedBatch batch = owner.runAndCommit();
-
-    assertEquals(list("k=a@5"), OwnedTask.output(batch));
-    batch.offsets().values().forEach(offset -> assertEquals(List.of(), offset.waiting()));
-  }
-
-  @Test
-  void timerFiresBeforeALaterRecordBesideAnInstanceThatCannotReadTheQueue() {
-    var input = app.stream(Topic.ofStrings("in"));
-    OwnedTask owner = join(input.process("p", Codec.int64(), new SilentKeys()), input);
-    owner.task.setMayDefer(false);
-    owner.fetch("in", "k=a@1", "k=b@20");
-
-    assertEquals(list("k=silent@11"), owner.output());
   }
 
   @Test
@@ -358,24 +336,9 @@ class DelayedStreamTest {
   }
 
   @Test
-  void inputWaitsInPlaceOfABeanThatAnotherInstanceCouldNotRead() {
-    OwnedTask owner = started(counting(in -> in.map(Bean::of), 1));
-    owner.task.setAllReadBeans(false);
-    owner.fetch("in", "k=a@5", "k=b@6");
-
-    assertEquals(0, OwnedTask.offset("in", owner.runAndCommit()));
-    owner.openAgain();
-    owner.task.setAllReadBeans(false);
-    owner.fetch("app.moved.repartition");
-    owner.fetch("in", "k=a@5", "k=b@6");
-    assertEquals(list("k=a:null@5 k=b:1@6"), outputAfterRounds(owner, 3));
-  }
-
-  @Test
-  void beanIsStoredWhereItsInputCannotWait() {
+  void beanFromACallIsStored() {
     OwnedTask owner =
         started(counting(in -> in.mapAsync(1, item -> Uni.createFrom().item(Bean.of(item))), 1));
-    owner.task.setAllReadBeans(false);
     owner.fetch("in", "k=a@5");
     owner.runWithCalls(Task.Mode.ALL);
 

@@ -1,7 +1,6 @@
 package io.gofka.streams.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
@@ -84,15 +83,6 @@ class ForeignKeyPagesTest {
     assertEquals(toEachRow("a@5"), all);
   }
 
-  @Test
-  void taskThatMayNotDeferAnswersAllInOneStep() {
-    task.task.setMayDefer(false);
-    task.fetch("right", "f=a@5");
-    assertEquals(toEachRow("a@5"), answers(step()));
-    assertFalse(task.task.hasDeferredWork());
-  }
-
-  /** Release 0.2.0 stops at that metadata. It would ignore the cursor, and leave old results. */
   @Test
   void offsetNamesThePagesThatAreLeft() {
     task.fetch("right", "f=a@5");

@@ -78,7 +78,7 @@ class InputBoundsTest {
     SealedBatch batch = task.runAndCommit();
     assertEquals(List.of("a=a@100"), OwnedTask.output(batch));
     assertEquals(List.of(), OwnedTask.recordsTo("out", batch).findAny().orElseThrow().headers());
-    assertEquals(900, batch.offsets().get(PARTITION).timeMs(), "as release 0.3.0 commits it");
+    assertEquals(900, batch.offsets().get(PARTITION).timeMs());
   }
 
   @Test

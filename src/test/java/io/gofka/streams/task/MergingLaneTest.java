@@ -4,7 +4,6 @@ import static io.gofka.streams.Aggregate.last;
 import static io.gofka.streams.task.OwnedTask.bytes;
 import static io.gofka.streams.task.OwnedTask.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -183,25 +182,7 @@ class MergingLaneTest {
   }
 
   @Test
-  void taskThatMayNotDeferFinishesItsWaitingRecordsAndStoresNoMore() {
-    send(0, "x", 60);
-    check(1);
-    assertEquals(List.of(), owner.output());
-
-    owner.task.setMayDefer(false);
-    send(0, "x", 70);
-    check(2);
-    owner.run();
-    SealedBatch batch = owner.seal();
-
-    assertEquals(list("k=1:new@60 k=1:new@70"), OwnedTask.output(batch));
-    assertTrue(owner.task.hasDeferredWork());
-    assertEquals("gofka-streams/1", owner.commit(batch).offsets().get(MOVED).metadata());
-    assertFalse(owner.task.hasDeferredWork());
-  }
-
-  @Test
-  void recordOfAnOlderReleaseKeepsItsPlace() {
+  void recordWithoutAStampKeepsItsPlace() {
     send(0, "x", 70);
     owner.fetchValue(MOVED.topic(), "k", envelope("x", 60));
     send(0, "x", 55);

@@ -146,6 +146,27 @@ final class OwnedTask {
             now()));
   }
 
+  /** A check finds that each sender has written all that the task has fetched, and no more. */
+  void learnThatSendersHaveCaughtUp() {
+    Layout layout = setup.layout();
+    var backlog = new Backlog(layout.topology());
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    for (String topic : backlog.topics()) {
+      for (int number = 0; number < layout.partitions(topic); number++) {
+        long end = number == 0 ? positions.getOrDefault(topic, 0L) : 0;
+        ends.put(new TopicPartition(topic, number), end);
+      }
+    }
+    Map<TopicPartition, InputOffset> offsets = new HashMap<>();
+    ends.forEach((partition, end) -> offsets.put(partition, InputOffset.at(end)));
+    task.onBacklog(backlog.onCheck(layout, offsets, ends, nowMs));
+  }
+
+  /** By its committed offsets. */
+  boolean hasWaitingRecords() {
+    return committed.values().stream().anyMatch(offset -> !offset.waiting().isEmpty());
+  }
+
   static byte[] bytes(String text) {
     return text.equals("null") ? null : text.getBytes(UTF_8);
   }

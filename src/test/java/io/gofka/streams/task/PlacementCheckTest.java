@@ -24,9 +24,9 @@ class PlacementCheckTest {
 
   private OwnedTask withMisplacedKey() {
     var task = new OwnedTask(app, 0, 3);
-    task.task.setMayDefer(false);
     task.status().topics().forEach(task::fetch);
     task.fetch("in", "a=x@1");
+    task.learnThatSendersHaveCaughtUp();
     return task;
   }
 

@@ -78,7 +78,7 @@ class UpgradeWhileWaitingTest {
     owner.fetch(MOVED);
     owner.fetch("in", records);
     assertEquals(List.of(), owner.output());
-    assertTrue(owner.task.hasDeferredWork());
+    assertTrue(owner.hasWaitingRecords());
     return owner;
   }
 
@@ -86,9 +86,9 @@ class UpgradeWhileWaitingTest {
     owner.upgradeTo(next);
     owner.fetch("in");
     owner.fetch(MOVED);
-    owner.task.setMayDefer(false);
+    owner.learnThatSendersHaveCaughtUp();
     List<String> output = owner.output();
-    assertFalse(owner.task.hasDeferredWork());
+    assertFalse(owner.hasWaitingRecords());
     return output;
   }
 
@@ -134,7 +134,7 @@ class UpgradeWhileWaitingTest {
     assertEquals(Long.MIN_VALUE, caughtUpAtMs(next, joined, owner.runAndCommit()));
     assertEquals(7, caughtUpAtMs(next, MOVED, owner.runAndCommit()));
 
-    owner.task.setMayDefer(false);
+    owner.learnThatSendersHaveCaughtUp();
     assertEquals(7, caughtUpAtMs(next, joined, owner.runAndCommit()));
   }
 
@@ -180,7 +180,7 @@ class UpgradeWhileWaitingTest {
     owner.upgradeTo(viewing("out", "other"));
     owner.fetch("in");
     owner.fetchFrom(sent, MOVED);
-    owner.task.setMayDefer(false);
+    owner.learnThatSendersHaveCaughtUp();
 
     assertEquals(list("k=out1@5 k=out2@6"), owner.output());
   }

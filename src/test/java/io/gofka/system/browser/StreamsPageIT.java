@@ -11,8 +11,6 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Windows;
-import io.gofka.streams.status.StatusRecords;
-import io.gofka.streams.task.Doubt;
 import io.gofka.system.clients.StreamsApplication;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -88,17 +86,12 @@ class StreamsPageIT {
       Streams changed = Streams.named("site");
       changed.stream(visits).aggregate("hourly", Aggregate.count());
       changed.on(kafka).start().closed().onFailure().recoverWithNull().await().atMost(LIMIT);
-      var subject = new Doubt.Subject(Doubt.Kind.MISPLACED_KEYS, List.of(visits.name()));
-      var doubt = new StatusRecords("site").doubt(new Doubt(subject, "<i>Keys</i> are split"), 0);
-      var status = Topic.of(doubt.topic(), Codec.bytes(), Codec.bytes());
-      kafka.send(status.record(doubt.key(), doubt.value())).await().atMost(LIMIT);
     }
 
     BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/site");
 
     BROWSER.see("site: no instance runs");
     BROWSER.see("ago: This version of site can't use the state");
-    BROWSER.see("Doubt: <i>Keys</i> are split");
     BROWSER.see("Dropped records");
     assertEquals(
         "visits|–|1|–|–, aggregate hourly|1|–|1|4m",

@@ -10,7 +10,6 @@ import static io.gofka.system.streams.SalesLoad.ORDERS;
 import static io.gofka.system.streams.SalesLoad.ORDERS_PER_HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Topic;
@@ -53,9 +52,6 @@ class ChainIT {
   private Broker broker;
   private String bootstrap;
   private SalesLoad load;
-
-  /** No record from this time on may be late. */
-  private Instant exactFrom = Instant.EPOCH;
 
   @AfterEach
   void stopAll() {
@@ -150,9 +146,8 @@ class ChainIT {
   @Test
   @InLongRuns
   @Needs(Need.GIT)
-  void noOrderIsLostInARollingUpgradeAndHoursAreExactAfterIt() throws IOException {
+  void hoursAreExactInARollingUpgrade() throws IOException {
     startBroker(Broker.create(SETTINGS));
-    exactFrom = Instant.MAX;
     List<InstanceProcess> released =
         List.of(
             startReleased(WRITER, "a"),
@@ -161,33 +156,21 @@ class ChainIT {
             startReleased(WRITER, "b"));
     released.forEach(InstanceProcess::awaitReady);
     sendUntilResultsGoOn();
-    assertFalse(hasHeaders(), "release 0.3.0 has written the sums");
 
-    InstanceProcess writer = replace(released.get(0), WRITER, "a");
+    replace(released.get(0), WRITER, "a");
     replace(released.get(1), READER, "a");
     replace(released.get(2), READER, "b");
-    InstanceProcess otherWriter = replace(released.get(3), WRITER, "b");
-    sendUntil("the sums tell the time of their writer", this::hasHeaders);
-    sendUntilResultsGoOn();
-
-    exactFrom = load.next();
-    assertTrue(load.sent() <= ORDERS * 3 / 4, "a backlog is left");
-    writer.stop();
-    otherWriter.stop();
+    replace(released.get(3), WRITER, "b");
     load.sendUpTo(ORDERS);
-    start(WRITER, "a");
-    start(WRITER, "b");
     finish();
   }
 
-  private InstanceProcess replace(InstanceProcess released, String application, String id) {
+  private void replace(InstanceProcess released, String application, String id) {
     load.sendUpTo(load.sent() + ORDERS_PER_HOUR);
     released.stop();
     load.sendUpTo(load.sent() + ORDERS_PER_HOUR);
-    InstanceProcess next = start(application, id);
-    next.awaitReady();
+    start(application, id).awaitReady();
     sendUntilResultsGoOn();
-    return next;
   }
 
   /** Sends enough to close the current hour. */
@@ -207,10 +190,6 @@ class ChainIT {
         });
   }
 
-  private boolean hasHeaders() {
-    return load.read(TEN_MINUTES).anyMatch(sum -> !sum.headers().isEmpty());
-  }
-
   private void startBroker(Broker created) {
     startBroker(created, created.bootstrap());
   }
@@ -227,7 +206,7 @@ class ChainIT {
   }
 
   private InstanceProcess startReleased(String application, String id) throws IOException {
-    String classPath = EarlierRelease.V0_3_0.classes() + File.pathSeparator + Java.testClassPath();
+    String classPath = EarlierRelease.LATEST.classes() + File.pathSeparator + Java.testClassPath();
     return keep(new InstanceProcess(classPath, bootstrap, Program.SALES, application, "id=" + id));
   }
 
@@ -250,7 +229,7 @@ class ChainIT {
     await("the writer is done", () -> load.isAllIn(List.of(TEN_MINUTES, LATE_ORDERS)));
     complete(READER);
     await("the reader is done", () -> load.isAllIn(List.of(HOURS, LATE_ORDERS, LATE_SUMS)));
-    load.assertNothingIsLateFrom(exactFrom);
+    load.assertNothingIsLate();
     load.assertEachOrderCountsOnceOrIsLate();
   }
 
@@ -267,7 +246,7 @@ class ChainIT {
         () -> what + "\n" + processes,
         () -> {
           processes.forEach(each -> assertFalse(each.log().contains(" stops"), each::log));
-          load.assertNothingIsLateFrom(exactFrom);
+          load.assertNothingIsLate();
           return condition.call();
         });
   }

@@ -53,11 +53,7 @@ final class InstanceProcess implements AutoCloseable {
     /** Joins by a foreign key, and behind a {@code keyBy}; see {@link ReleaseUpgradeIT}. */
     SHOP,
     /** The writer or the reader of {@link Sales}, by the application's name. */
-    SALES,
-    /** One of {@link DoubtedPrograms}, by the application's name. */
-    DOUBTED,
-    /** See {@link DoubtedPrograms#describeTrial}. */
-    TRIAL
+    SALES
   }
 
   private final ForkedProcess process;
@@ -189,14 +185,6 @@ final class InstanceProcess implements AutoCloseable {
       Sales.describe(app, name);
       return app;
     }
-    if (program == Program.DOUBTED) {
-      DoubtedPrograms.describe(app, name);
-      return app;
-    }
-    if (program == Program.TRIAL) {
-      DoubtedPrograms.describeTrial(app);
-      return app;
-    }
     if (program == Program.SHOP) {
       describeShop(app, name);
       return app;
@@ -223,7 +211,7 @@ final class InstanceProcess implements AutoCloseable {
     return app;
   }
 
-  private static void describeShop(Streams app, String name) {
+  static void describeShop(Streams app, String name) {
     Table<String, String> labels =
         app.table(topic(name, "items"))
             .join(

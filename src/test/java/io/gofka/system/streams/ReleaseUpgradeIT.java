@@ -10,10 +10,13 @@ import static java.time.temporal.ChronoUnit.HOURS;
 import static java.util.Collections.nCopies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -36,7 +39,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -65,11 +67,14 @@ class ReleaseUpgradeIT {
   private final Path blocker = folders.resolve("blocker").toAbsolutePath();
   private int hour;
 
-  @BeforeEach
-  void createTables() {
+  private void createTopics(String application) {
     for (String name : List.of("items", "brands", "orders", "labels", "sold", "hours")) {
-      kafka.admin().ensureTopic(topic(APP, name).name(), PARTITIONS).await().atMost(LIMIT);
+      kafka.admin().ensureTopic(topic(application, name).name(), PARTITIONS).await().atMost(LIMIT);
     }
+  }
+
+  private void createTables() {
+    createTopics(APP);
     send(1, i -> record("brands", "steady", "Steady", 0));
     send(1, i -> record("items", "pen", "steady", 0));
     send(ITEMS, i -> record("items", "item-" + i, "renamed", 0));
@@ -84,6 +89,7 @@ class ReleaseUpgradeIT {
 
   @Test
   void resultsAreExactInARollingUpgradeWithACrashAndOnTheWayBack() throws Exception {
+    createTables();
     InstanceProcess oldA = startReleased("a");
     InstanceProcess oldB = startReleased("b");
     awaitJoinTask(oldA, oldB);
@@ -108,12 +114,12 @@ class ReleaseUpgradeIT {
     InstanceProcess newB = startNew("b");
     awaitJoinTask(newA, newB);
 
-    // Without old instances, a delayed order sees the label of its own time.
+    // A delayed order sees the label of its own time.
     Files.createFile(blocker);
     send(1, i -> record("orders", "order", "item-0 " + blocker, 59));
     String labelThen = label();
     sendHour();
-    await("changes wait for the join", this::hasDeferredWork);
+    await("changes wait for the join", this::hasWaitingChanges);
     Files.delete(blocker);
     assertHourIsExact();
     assertEquals(List.of(labelThen), values("sold", "item-0"));
@@ -121,7 +127,7 @@ class ReleaseUpgradeIT {
     // An old instance comes back while changes wait in the state of the new instances.
     Files.createFile(blocker);
     sendHour();
-    await("changes wait for the join", this::hasDeferredWork);
+    await("changes wait for the join", this::hasWaitingChanges);
     awaitJoinTask(startReleased("c"));
     newA.stop();
     newB.stop();
@@ -130,13 +136,30 @@ class ReleaseUpgradeIT {
     processes.forEach(each -> assertFalse(each.log().contains("is deleted"), each::log));
   }
 
-  EarlierRelease release() {
-    return EarlierRelease.LATEST;
+  /** Release 0.5.0 stores whether it goes on where it can't tell that its results are right. */
+  @Test
+  @InLongRuns
+  void applicationThatThisBuildHasCreatedIsStrictOnTheWayBack() throws IOException {
+    String name = "created";
+    createTopics(name);
+    keep(new InstanceProcess(FIXTURE.bootstrap(), SHOP, name)).awaitReady();
+    keep(new InstanceProcess(releasedClassPath(), FIXTURE.bootstrap(), SHOP, name)).awaitReady();
+
+    List<String> stored =
+        read(Topic.ofStrings(name + ".streams"))
+            .filter(record -> record.key().equals("strictness"))
+            .map(KafkaRecord::value)
+            .toList();
+    assertTrue(stored.getLast().contains(":false"), stored::toString);
+  }
+
+  private static String releasedClassPath() throws IOException {
+    return EarlierRelease.LATEST.classes() + File.pathSeparator + Java.testClassPath();
   }
 
   private InstanceProcess startReleased(String id) throws IOException {
-    String classPath = release().classes() + File.pathSeparator + Java.testClassPath();
-    return keep(new InstanceProcess(classPath, FIXTURE.bootstrap(), SHOP, APP, options(id)));
+    return keep(
+        new InstanceProcess(releasedClassPath(), FIXTURE.bootstrap(), SHOP, APP, options(id)));
   }
 
   private InstanceProcess startNew(String id) {
@@ -209,7 +232,7 @@ class ReleaseUpgradeIT {
         .allMatch(lag -> lag.records() == 0);
   }
 
-  private boolean hasDeferredWork() throws Exception {
+  private boolean hasWaitingChanges() throws Exception {
     return admin
         .listConsumerGroupOffsets(APP)
         .partitionsToOffsetAndMetadata()
@@ -239,8 +262,12 @@ class ReleaseUpgradeIT {
   }
 
   private Stream<KafkaRecord<String, String>> read(String topic) {
+    return read(topic(APP, topic));
+  }
+
+  private Stream<KafkaRecord<String, String>> read(Topic<String, String> topic) {
     return kafka
-        .read(topic(APP, topic), earliest(), latest())
+        .read(topic, earliest(), latest())
         .collect()
         .asList()
         .await()

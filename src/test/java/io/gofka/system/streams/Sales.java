@@ -9,10 +9,7 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Window;
 import java.time.Duration;
 
-/**
- * Two applications in a chain. They use only what release 0.3.0 has, so that its classes can run
- * them, too.
- */
+/** Two applications in a chain. */
 final class Sales {
   static final String WRITER = "minutes";
   static final String READER = "hours";

@@ -83,9 +83,8 @@ final class SalesLoad implements AutoCloseable {
         >= expected.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  void assertNothingIsLateFrom(Instant time) {
-    List<KafkaRecord<String, Long>> late =
-        late().filter(record -> !record.timestamp().isBefore(time)).toList();
+  void assertNothingIsLate() {
+    List<KafkaRecord<String, Long>> late = late().toList();
     assertEquals(0, late.size(), () -> "late records, such as " + late.get(0));
   }
 

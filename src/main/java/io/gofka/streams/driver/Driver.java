@@ -139,7 +139,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
       offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
       inputs.put(id, offsets.keySet());
       Task task = new Task(id, setup, offsets, now);
-      task.checkKeysBy(keys, false);
+      task.checkKeysBy(keys);
       tasks.add(task);
     }
     isBroken = false;
@@ -246,17 +246,21 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
   }
 
   private void carryOut(Task task, TaskEffect effect) {
-    if (effect instanceof TaskEffect.Call call) {
-      calls.add(task, call);
-    } else if (effect instanceof TaskEffect.Warning warning) {
-      warnOnce(warning.subject(), warning.text());
-    } else if (effect instanceof TaskEffect.KeyMissing missing) {
-      warnOnce(missing.operator(), missing.text());
-    } else if (effect instanceof TaskEffect.SampleNeeded) {
-      updateKeySample();
-      task.onSampleUpdated();
-    } else if (effect instanceof TaskEffect.Stopped stopped) {
-      rethrow(stopped.cause(), stopped.problem());
+    switch (effect) {
+      case TaskEffect.Call call -> calls.add(task, call);
+      case TaskEffect.Warning warning -> warnOnce(warning.subject(), warning.text());
+      case TaskEffect.KeyMissing missing -> warnOnce(missing.operator(), missing.text());
+      case TaskEffect.SampleNeeded _ -> {
+        updateKeySample();
+        task.onSampleUpdated();
+      }
+      case TaskEffect.Stopped(String problem, Throwable cause) -> rethrow(cause, problem);
+      case TaskEffect.TopicNeeded _,
+          TaskEffect.BacklogNeeded _,
+          TaskEffect.HeaderRead _,
+          TaskEffect.TimeReached _ -> {
+        // The driver has all topics, no backlog, and no other application.
+      }
     }
   }
 

@@ -100,12 +100,10 @@ final class Committer {
       return;
     }
     for (CommitCycle.Effect effect : cycle.decide(scope.now().nowMs())) {
-      if (effect instanceof CommitCycle.Seal seal) {
-        tasks.get(seal.task()).seal();
-      } else if (effect instanceof CommitCycle.Commit commit) {
-        commit(commit.batches());
-      } else {
-        scope.ask(commits::initialize, done -> onInitialized());
+      switch (effect) {
+        case CommitCycle.Seal(TaskId task) -> tasks.get(task).seal();
+        case CommitCycle.Commit(List<SealedBatch> batches) -> commit(batches);
+        case CommitCycle.Initialize _ -> scope.ask(commits::initialize, _ -> onInitialized());
       }
     }
     alarm.set(cycle.wakeAtMs());

@@ -67,22 +67,31 @@ final class QueryRecords {
   static byte[] encode(Message message) {
     ByteBuf out =
         Unpooled.buffer()
-            .writeByte(
-                message instanceof Asked ? QUESTION : message instanceof Piece ? PIECE : REFUSAL)
+            .writeByte(kindOf(message))
             .writeLong(message.id().asker().getMostSignificantBits())
             .writeLong(message.id().asker().getLeastSignificantBits())
             .writeLong(message.id().number());
-    if (message instanceof Asked asked) {
-      TopicPartition changelog = asked.question().changelog();
-      write(out.writeInt(asked.replyTo()), changelog.topic().getBytes(StandardCharsets.UTF_8));
-      write(out.writeInt(changelog.partition()), asked.question().range());
-    } else if (message instanceof Piece piece) {
-      out.writeLong(piece.answer()).writeInt(piece.pageBytes()).writeInt(piece.offset());
-      write(out, piece.bytes());
-    } else if (message instanceof Refusal refusal) {
-      write(out, refusal.reason().getBytes(StandardCharsets.UTF_8));
+    switch (message) {
+      case Asked(_, int replyTo, Question question) -> {
+        TopicPartition changelog = question.changelog();
+        write(out.writeInt(replyTo), changelog.topic().getBytes(StandardCharsets.UTF_8));
+        write(out.writeInt(changelog.partition()), question.range());
+      }
+      case Piece piece -> {
+        out.writeLong(piece.answer()).writeInt(piece.pageBytes()).writeInt(piece.offset());
+        write(out, piece.bytes());
+      }
+      case Refusal(_, String reason) -> write(out, reason.getBytes(StandardCharsets.UTF_8));
     }
     return ByteBufUtil.getBytes(out);
+  }
+
+  private static byte kindOf(Message message) {
+    return switch (message) {
+      case Asked _ -> QUESTION;
+      case Piece _ -> PIECE;
+      case Refusal _ -> REFUSAL;
+    };
   }
 
   private static void write(ByteBuf out, KeyRange range) {

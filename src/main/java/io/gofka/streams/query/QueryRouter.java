@@ -22,6 +22,7 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -323,21 +324,32 @@ public final class QueryRouter implements StateReader {
   private final class Incoming implements QueryTopic.Listener {
     @Override
     public void onMessage(Message message) {
-      if (message instanceof Asked asked) {
-        responder.onAsked(asked);
-      } else if (open.get(message.id().number()) instanceof PageQuery query && !query.isLocal()) {
-        if (message instanceof Piece piece) {
-          pieces
-              .add(piece)
-              .ifPresent(all -> query.answer(QueryRecords.join(all, query.question.range())));
-        } else if (message instanceof Refusal refusal) {
-          query.fail(
-              new GofkaException.Refused(
-                  "The instance with %s can't answer: %s"
-                      .formatted(query.question.changelog(), refusal.reason()),
-                  null));
-        }
+      switch (message) {
+        case Asked asked -> responder.onAsked(asked);
+        case Piece piece -> queryOf(piece).ifPresent(query -> onPiece(query, piece));
+        case Refusal refusal -> queryOf(refusal).ifPresent(query -> onRefusal(query, refusal));
       }
+    }
+
+    /** Empty unless a query waits for this answer of another instance. */
+    private Optional<PageQuery> queryOf(Message answer) {
+      return open.get(answer.id().number()) instanceof PageQuery query && !query.isLocal()
+          ? Optional.of(query)
+          : Optional.empty();
+    }
+
+    private void onPiece(PageQuery query, Piece piece) {
+      pieces
+          .add(piece)
+          .ifPresent(all -> query.answer(QueryRecords.join(all, query.question.range())));
+    }
+
+    private void onRefusal(PageQuery query, Refusal refusal) {
+      query.fail(
+          new GofkaException.Refused(
+              "The instance with %s can't answer: %s"
+                  .formatted(query.question.changelog(), refusal.reason()),
+              null));
     }
 
     @Override

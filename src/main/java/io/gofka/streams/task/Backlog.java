@@ -143,11 +143,21 @@ public final class Backlog {
   }
 
   private static Watched watch(JoinPlan plan, JoinPlan.Lane lane, Set<JoinPlan.Lane> passed) {
-    if (!(lane instanceof JoinPlan.Delayed way)) {
-      String topic = topicOf(((JoinPlan.Read) lane).reader());
-      return new Watched(
-          topic, MergingLane.WAITING, MergingLane.WAITING, true, new HashMap<>(), null);
-    }
+    return switch (lane) {
+      case JoinPlan.Read(Node reader) ->
+          new Watched(
+              topicOf(reader),
+              MergingLane.WAITING,
+              MergingLane.WAITING,
+              true,
+              new HashMap<>(),
+              null);
+      case JoinPlan.Delayed way -> watchQueue(plan, way, passed);
+    };
+  }
+
+  private static Watched watchQueue(
+      JoinPlan plan, JoinPlan.Delayed way, Set<JoinPlan.Lane> passed) {
     Node keeper = plan.keeperOf(way.node()).orElseThrow();
     // A queue that isn't before the sender may wait for the sender, so to count it could deadlock.
     boolean passesAllQueues =

@@ -43,10 +43,14 @@ final class JoinLimits {
   private static Set<Read> reads(Layout layout, Set<Lane> lanes, int partition) {
     Set<Read> found = new HashSet<>();
     for (Lane lane : lanes) {
-      if (!(lane instanceof Read read)) {
-        found.addAll(reads(layout, layout.topology().joins().origins(lane), partition));
-      } else if (partition < layout.tasksWith(read.reader())) {
-        found.add(read);
+      switch (lane) {
+        case Delayed way ->
+            found.addAll(reads(layout, layout.topology().joins().origins(way), partition));
+        case Read read -> {
+          if (partition < layout.tasksWith(read.reader())) {
+            found.add(read);
+          }
+        }
       }
     }
     return found;

@@ -456,10 +456,10 @@ public final class JoinPlan {
 
   /** The lanes whose results a lane has. Empty for a topic of the user. */
   public Set<Lane> origins(Lane lane) {
-    if (lane instanceof Delayed table) {
-      return lanesBefore(table.input().node());
-    }
-    return isInternal(lane) ? lanesBefore(writerOf(lane)) : Set.of();
+    return switch (lane) {
+      case Delayed way -> lanesBefore(way.input().node());
+      case Read read -> isInternal(read) ? lanesBefore(writerOf(read)) : Set.of();
+    };
   }
 
   /** The lanes that a record passes in the task that sends it to a repartition topic. */

@@ -49,74 +49,65 @@ public final class RaftForms {
             .setFromNodeId(envelope.from().nodeId())
             .setFromDirectoryId(Forms.uuid(envelope.from().directoryId()))
             .setTerm(message.term());
-    if (message instanceof RaftMessage.AppendRequest append) {
-      out.setAppendRequest(append(append));
-    } else if (message instanceof RaftMessage.AppendAccepted accepted) {
-      out.setAppendAccepted(
-          AppendAccepted.newBuilder()
-              .setMatchIndex(accepted.matchIndex())
-              .setRound(accepted.round())
-              .setFormed(accepted.formed()));
-    } else if (message instanceof RaftMessage.AppendRejected rejected) {
-      out.setAppendRejected(
-          AppendRejected.newBuilder()
-              .setPrevIndex(rejected.prevIndex())
-              .setConflictTerm(rejected.conflictTerm())
-              .setConflictIndex(rejected.conflictIndex())
-              .setRound(rejected.round())
-              .setFormed(rejected.formed()));
-    } else if (message instanceof RaftMessage.SnapshotChunk chunk) {
-      out.setSnapshotChunk(
-          SnapshotChunk.newBuilder()
-              .setIndex(chunk.meta().index())
-              .setSnapshotTerm(chunk.meta().term())
-              .setVoters(Forms.bytes(chunk.meta().voters().encode()))
-              .setSizeBytes(chunk.meta().sizeBytes())
-              .setOffset(chunk.offset())
-              .setContent(Forms.bytes(chunk.bytes()))
-              .setRound(chunk.round()));
-    } else if (message instanceof RaftMessage.SnapshotReply reply) {
-      out.setSnapshotReply(
-          SnapshotReply.newBuilder()
-              .setSnapshotIndex(reply.snapshotIndex())
-              .setNextOffset(reply.nextOffset())
-              .setRound(reply.round())
-              .setFormed(reply.formed()));
-    } else {
-      encodeElection(out, message);
+    switch (message) {
+      case RaftMessage.AppendRequest append -> out.setAppendRequest(append(append));
+      case RaftMessage.AppendAccepted accepted ->
+          out.setAppendAccepted(
+              AppendAccepted.newBuilder()
+                  .setMatchIndex(accepted.matchIndex())
+                  .setRound(accepted.round())
+                  .setFormed(accepted.formed()));
+      case RaftMessage.AppendRejected rejected ->
+          out.setAppendRejected(
+              AppendRejected.newBuilder()
+                  .setPrevIndex(rejected.prevIndex())
+                  .setConflictTerm(rejected.conflictTerm())
+                  .setConflictIndex(rejected.conflictIndex())
+                  .setRound(rejected.round())
+                  .setFormed(rejected.formed()));
+      case RaftMessage.SnapshotChunk chunk ->
+          out.setSnapshotChunk(
+              SnapshotChunk.newBuilder()
+                  .setIndex(chunk.meta().index())
+                  .setSnapshotTerm(chunk.meta().term())
+                  .setVoters(Forms.bytes(chunk.meta().voters().encode()))
+                  .setSizeBytes(chunk.meta().sizeBytes())
+                  .setOffset(chunk.offset())
+                  .setContent(Forms.bytes(chunk.bytes()))
+                  .setRound(chunk.round()));
+      case RaftMessage.SnapshotReply reply ->
+          out.setSnapshotReply(
+              SnapshotReply.newBuilder()
+                  .setSnapshotIndex(reply.snapshotIndex())
+                  .setNextOffset(reply.nextOffset())
+                  .setRound(reply.round())
+                  .setFormed(reply.formed()));
+      case RaftMessage.VoteRequest request ->
+          out.setVoteRequest(
+              VoteRequest.newBuilder()
+                  .setPreVote(request.preVote())
+                  .setTransfer(request.transfer())
+                  .setLastIndex(request.lastIndex())
+                  .setLastTerm(request.lastTerm()));
+      case RaftMessage.VoteReply reply ->
+          out.setVoteReply(
+              VoteReply.newBuilder()
+                  .setPreVote(reply.preVote())
+                  .setGranted(reply.granted())
+                  .setFormed(reply.formed()));
+      case RaftMessage.TransferNow _ -> out.setTransferNow(TransferNow.getDefaultInstance());
+      case RaftMessage.FollowRequest follow ->
+          out.setFollowRequest(
+              FollowRequest.newBuilder()
+                  .setAddress(Forms.address(follow.address()))
+                  .setFormed(follow.formed()));
+      case RaftMessage.LeaderHint hint ->
+          out.setLeaderHint(
+              LeaderHint.newBuilder()
+                  .setLeaderNodeId(hint.leaderNodeId())
+                  .setAddress(Forms.address(hint.address())));
     }
     return out.build();
-  }
-
-  private static void encodeElection(RaftEnvelope.Builder out, RaftMessage message) {
-    if (message instanceof RaftMessage.VoteRequest request) {
-      out.setVoteRequest(
-          VoteRequest.newBuilder()
-              .setPreVote(request.preVote())
-              .setTransfer(request.transfer())
-              .setLastIndex(request.lastIndex())
-              .setLastTerm(request.lastTerm()));
-    } else if (message instanceof RaftMessage.VoteReply reply) {
-      out.setVoteReply(
-          VoteReply.newBuilder()
-              .setPreVote(reply.preVote())
-              .setGranted(reply.granted())
-              .setFormed(reply.formed()));
-    } else if (message instanceof RaftMessage.TransferNow) {
-      out.setTransferNow(TransferNow.getDefaultInstance());
-    } else if (message instanceof RaftMessage.FollowRequest follow) {
-      out.setFollowRequest(
-          FollowRequest.newBuilder()
-              .setAddress(Forms.address(follow.address()))
-              .setFormed(follow.formed()));
-    } else if (message instanceof RaftMessage.LeaderHint hint) {
-      out.setLeaderHint(
-          LeaderHint.newBuilder()
-              .setLeaderNodeId(hint.leaderNodeId())
-              .setAddress(Forms.address(hint.address())));
-    } else {
-      throw new IllegalStateException("no conversion for " + message);
-    }
   }
 
   private static AppendRequest append(RaftMessage.AppendRequest append) {

@@ -294,12 +294,9 @@ final class BrokerLivenessShell {
     List<StateWanted> changes = new ArrayList<>();
     List<ProbeWanted> probes = new ArrayList<>();
     for (Effect effect : effects) {
-      if (effect instanceof StateWanted wanted) {
-        changes.add(wanted);
-      } else if (effect instanceof ProbeWanted probe) {
-        probes.add(probe);
-      } else {
-        throw new IllegalStateException("unknown effect " + effect);
+      switch (effect) {
+        case StateWanted wanted -> changes.add(wanted);
+        case ProbeWanted probe -> probes.add(probe);
       }
     }
     if (!changes.isEmpty()) {

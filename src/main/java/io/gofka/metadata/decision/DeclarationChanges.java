@@ -11,11 +11,35 @@ import io.gofka.platform.security.acl.PatternType;
 import io.gofka.platform.security.acl.Permission;
 import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.AclRemovalRecord;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.BucketMarkRecord;
+import io.gofka.protocol.message.BucketOwnershipRecord;
 import io.gofka.protocol.message.ClientQuotaRecord;
+import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.ControllerRecord;
+import io.gofka.protocol.message.ControllerRemovalRecord;
+import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.DeletedFolderRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.FolderLoanRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.MirrorRecord;
+import io.gofka.protocol.message.MirrorRemovalRecord;
+import io.gofka.protocol.message.MirroredTopicRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TierPointerRecord;
+import io.gofka.protocol.message.TieredTopicRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.protocol.message.UserGroupRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,22 +77,46 @@ final class DeclarationChanges {
   }
 
   private void read(MetadataRecord record) {
-    if (record instanceof ScramCredentialRecord set
-        && ScramCredentialImage.of(before, set.user()).isEmpty()) {
-      begun.add(Declaration.user(set.user()));
-    } else if (record instanceof ScramCredentialRemovalRecord gone) {
-      revoked.add(Declaration.user(gone.user()));
-    } else if (record instanceof UserGroupRecord member) {
-      (member.removed() ? revoked : begun).add(Declaration.member(member.group(), member.user()));
-    } else if (record instanceof AclRecord added) {
-      begun.add(acl(ToImage.acl(added)));
-    } else if (record instanceof AclRemovalRecord gone) {
-      AclImage acl = before.acls().get(gone.id());
-      (acl.permissionType() == Permission.ALLOW.code() ? revoked : ended).add(acl(acl));
-    } else if (record instanceof ClientQuotaRecord set) {
-      quota(set);
-    } else if (record instanceof ConfigRecord set && !set.key().endsWith(".throttled.replicas")) {
-      setting(set);
+    switch (record) {
+      case ScramCredentialRecord set when ScramCredentialImage.of(before, set.user()).isEmpty() ->
+          begun.add(Declaration.user(set.user()));
+      case ScramCredentialRemovalRecord gone -> revoked.add(Declaration.user(gone.user()));
+      case UserGroupRecord member ->
+          (member.removed() ? revoked : begun)
+              .add(Declaration.member(member.group(), member.user()));
+      case AclRecord added -> begun.add(acl(ToImage.acl(added)));
+      case AclRemovalRecord gone -> {
+        AclImage acl = before.acls().get(gone.id());
+        (acl.permissionType() == Permission.ALLOW.code() ? revoked : ended).add(acl(acl));
+      }
+      case ClientQuotaRecord set -> quota(set);
+      case ConfigRecord set when !set.key().endsWith(".throttled.replicas") -> setting(set);
+      case ScramCredentialRecord _,
+          ConfigRecord _,
+          TopicRecord _,
+          TopicRemovalRecord _,
+          PartitionRecord _,
+          PartitionChangeRecord _,
+          BrokerRecord _,
+          BrokerChangeRecord _,
+          BrokerRemovalRecord _,
+          NodeIdRecord _,
+          ControllerRecord _,
+          ControllerRemovalRecord _,
+          ProducerIdsRecord _,
+          FeatureLevelRecord _,
+          ClusterRecord _,
+          DelegationTokenRecord _,
+          DelegationTokenRemovalRecord _,
+          MirrorRecord _,
+          MirroredTopicRecord _,
+          MirrorRemovalRecord _,
+          TierPointerRecord _,
+          TieredTopicRecord _,
+          DeletedFolderRecord _,
+          BucketMarkRecord _,
+          BucketOwnershipRecord _,
+          FolderLoanRecord _ -> {}
     }
   }
 

@@ -74,14 +74,11 @@ public final class MetadataFollowerVerticle extends BusVerticle {
   }
 
   private Future<Long> onFeed(MetadataFeed feed) {
-    if (feed instanceof Entries fed) {
-      return onEntries(fed.entries());
-    } else if (feed instanceof WholeState state) {
-      return onWholeState(state);
-    } else if (feed instanceof ActiveController controller) {
-      return announce(machine.onLeadershipChanged(controller.nodeId()));
-    }
-    throw new IllegalStateException("unknown message " + feed);
+    return switch (feed) {
+      case Entries(List<LogEntry> entries) -> onEntries(entries);
+      case WholeState state -> onWholeState(state);
+      case ActiveController(String nodeId) -> announce(machine.onLeadershipChanged(nodeId));
+    };
   }
 
   private Future<Long> onEntries(List<LogEntry> entries) {

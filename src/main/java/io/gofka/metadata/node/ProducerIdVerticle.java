@@ -58,19 +58,16 @@ public final class ProducerIdVerticle extends BusVerticle {
 
   private void perform(List<Effect<Promise<Long>>> effects) {
     for (Effect<Promise<Long>> effect : effects) {
-      if (effect instanceof Given<Promise<Long>> given) {
-        given.asker().complete(given.producerId());
-      } else if (effect instanceof Refused<Promise<Long>> refused) {
-        refused
-            .asker()
-            .fail(
-                new ApiException(
-                    ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-                    "broker " + brokerId + " has no producer ids at the moment"));
-      } else if (effect instanceof BlockWanted<Promise<Long>>) {
-        askForBlock();
-      } else {
-        throw new IllegalStateException("unknown effect " + effect);
+      switch (effect) {
+        case Given<Promise<Long>> given -> given.asker().complete(given.producerId());
+        case Refused<Promise<Long>> refused ->
+            refused
+                .asker()
+                .fail(
+                    new ApiException(
+                        ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                        "broker " + brokerId + " has no producer ids at the moment"));
+        case BlockWanted<Promise<Long>> _ -> askForBlock();
       }
     }
   }

@@ -289,10 +289,13 @@ public final class BrokerListeners {
     boolean ofAll = alteration.resource().equals(all());
     Map<String, String> before = image.overrides(alteration.resource());
     Map<String, String> after =
-        alteration instanceof Change change
-            ? ConfigAlterations.altered(change.resource(), before, change.operations(), configured)
-            : ConfigAlterations.replaced(
-                alteration.resource(), ((Replacement) alteration).overrides(), configured);
+        switch (alteration) {
+          case Change change ->
+              ConfigAlterations.altered(change.resource(), before, change.operations(), configured);
+          case Replacement replacement ->
+              ConfigAlterations.replaced(
+                  replacement.resource(), replacement.overrides(), configured);
+        };
     BrokerConfig next =
         ofAll ? config(image.overrides(own()), after) : config(after, image.overrides(all()));
     List<String> mistakes = mistakes(next);

@@ -51,20 +51,19 @@ public final class LeadershipWatchVerticle extends BusVerticle {
 
   private void perform(List<Effect> effects) {
     for (Effect effect : effects) {
-      if (effect instanceof Confirm) {
-        bus.request(ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS, new SampleLeaderships())
-            .otherwise(Verdict.UNCONFIRMED)
-            .onSuccess(this::onVerdict);
-      } else if (effect instanceof Replaced replaced) {
-        if (replaced.isReplaced() && !watch.isFencedForItsDisk()) {
-          LOG.warn(
-              "Other brokers have taken over partitions of this broker, which gets no metadata. It sends its clients to them. Check the network between the nodes");
+      switch (effect) {
+        case Confirm _ ->
+            bus.request(ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS, new SampleLeaderships())
+                .otherwise(Verdict.UNCONFIRMED)
+                .onSuccess(this::onVerdict);
+        case Replaced(boolean isReplaced) -> {
+          if (isReplaced && !watch.isFencedForItsDisk()) {
+            LOG.warn(
+                "Other brokers have taken over partitions of this broker, which gets no metadata. It sends its clients to them. Check the network between the nodes");
+          }
+          bus.announce(ImageAddresses.BROKER_REPLACED, isReplaced);
         }
-        bus.announce(ImageAddresses.BROKER_REPLACED, replaced.isReplaced());
-      } else if (effect instanceof Disconnect disconnect) {
-        gate.evict(disconnect.eviction());
-      } else {
-        throw new IllegalStateException("unknown effect: " + effect);
+        case Disconnect disconnect -> gate.evict(disconnect.eviction());
       }
     }
   }

@@ -27,56 +27,52 @@ final class ReplicaForms {
   private ReplicaForms() {}
 
   static ReplicaEntry entry(FollowerMessage message) {
-    if (message instanceof Acked acked) {
-      return entry(Kind.ACKED, message, acked.endOffset(), 0, acked.logStartOffset());
-    } else if (message instanceof Follow follow) {
-      return entry(
-          Kind.FOLLOW,
-          message,
-          follow.fetchOffset(),
-          follow.lastFetchedEpoch(),
-          follow.logStartOffset(),
-          ErrorCode.NONE,
-          0,
-          follow.replacingEndOffset(),
-          Unpooled.EMPTY_BUFFER);
-    } else if (message instanceof Unfollow) {
-      return entry(Kind.UNFOLLOW, message, 0, 0, 0);
-    }
-    throw new IllegalStateException("no conversion for " + message);
+    return switch (message) {
+      case Acked acked -> entry(Kind.ACKED, message, acked.endOffset(), 0, acked.logStartOffset());
+      case Follow follow ->
+          entry(
+              Kind.FOLLOW,
+              message,
+              follow.fetchOffset(),
+              follow.lastFetchedEpoch(),
+              follow.logStartOffset(),
+              ErrorCode.NONE,
+              0,
+              follow.replacingEndOffset(),
+              Unpooled.EMPTY_BUFFER);
+      case Unfollow _ -> entry(Kind.UNFOLLOW, message, 0, 0, 0);
+    };
   }
 
   static ReplicaEntry entry(LeaderMessage message) {
-    if (message instanceof Pushed pushed) {
-      return entry(
-          Kind.PUSHED,
-          message,
-          pushed.highWatermark(),
-          pushed.areGapsGivenUp() ? GAPS_ARE_GIVEN_UP : 0,
-          pushed.logStartOffset(),
-          ErrorCode.NONE,
-          pushed.fromOffset(),
-          pushed.endOffset(),
-          pushed.records());
-    } else if (message instanceof Watermark watermark) {
-      return entry(
-          Kind.WATERMARK, message, watermark.highWatermark(), 0, watermark.logStartOffset());
-    } else if (message instanceof Diverged diverged) {
-      return entry(
-          Kind.DIVERGED, message, diverged.end().offset(), diverged.end().leaderEpoch(), 0);
-    } else if (message instanceof Refused refused) {
-      return entry(
-          Kind.REFUSED,
-          message,
-          0,
-          0,
-          refused.logStartOffset(),
-          refused.error(),
-          0,
-          0,
-          Unpooled.EMPTY_BUFFER);
-    }
-    throw new IllegalStateException("no conversion for " + message);
+    return switch (message) {
+      case Pushed pushed ->
+          entry(
+              Kind.PUSHED,
+              message,
+              pushed.highWatermark(),
+              pushed.areGapsGivenUp() ? GAPS_ARE_GIVEN_UP : 0,
+              pushed.logStartOffset(),
+              ErrorCode.NONE,
+              pushed.fromOffset(),
+              pushed.endOffset(),
+              pushed.records());
+      case Watermark watermark ->
+          entry(Kind.WATERMARK, message, watermark.highWatermark(), 0, watermark.logStartOffset());
+      case Diverged diverged ->
+          entry(Kind.DIVERGED, message, diverged.end().offset(), diverged.end().leaderEpoch(), 0);
+      case Refused refused ->
+          entry(
+              Kind.REFUSED,
+              message,
+              0,
+              0,
+              refused.logStartOffset(),
+              refused.error(),
+              0,
+              0,
+              Unpooled.EMPTY_BUFFER);
+    };
   }
 
   private static ReplicaEntry entry(

@@ -124,32 +124,34 @@ public final class ShareStateForms
             .setTopicId(Forms.uuid(key.partition().topicId()))
             .setPartition(key.partition().partition());
     ShareValues.Builder values = ShareValues.newBuilder();
-    if (operation instanceof Initialize one) {
-      form.setInitialize(values.setStateEpoch(one.stateEpoch()).setStartOffset(one.startOffset()));
-      form.addAllLogEpochs(form(one.epochs()));
-    } else if (operation instanceof Read one) {
-      form.addAllLogEpochs(form(one.epochs()));
-      form.setRead(values.setLeaderEpoch(one.leaderEpoch()));
-      one.epochEnd()
-          .ifPresent(
-              end ->
-                  form.setEpochEnd(
-                      ShareValues.newBuilder()
-                          .setLeaderEpoch(end.leaderEpoch())
-                          .setStartOffset(end.offset())));
-    } else if (operation instanceof Write one) {
-      form.setWrite(
-          form(
-              new ShareState(
-                  one.stateEpoch(),
-                  one.leaderEpoch(),
-                  one.startOffset(),
-                  one.deliveryCompleteCount(),
-                  one.batches())));
-    } else if (operation instanceof Delete one) {
-      form.setDelete(values.setStateEpoch(one.stateEpoch()));
-    } else {
-      form.setReadSummary(values);
+    switch (operation) {
+      case Initialize one -> {
+        form.setInitialize(
+            values.setStateEpoch(one.stateEpoch()).setStartOffset(one.startOffset()));
+        form.addAllLogEpochs(form(one.epochs()));
+      }
+      case Read one -> {
+        form.addAllLogEpochs(form(one.epochs()));
+        form.setRead(values.setLeaderEpoch(one.leaderEpoch()));
+        one.epochEnd()
+            .ifPresent(
+                end ->
+                    form.setEpochEnd(
+                        ShareValues.newBuilder()
+                            .setLeaderEpoch(end.leaderEpoch())
+                            .setStartOffset(end.offset())));
+      }
+      case Write one ->
+          form.setWrite(
+              form(
+                  new ShareState(
+                      one.stateEpoch(),
+                      one.leaderEpoch(),
+                      one.startOffset(),
+                      one.deliveryCompleteCount(),
+                      one.batches())));
+      case Delete one -> form.setDelete(values.setStateEpoch(one.stateEpoch()));
+      case ReadSummary _ -> form.setReadSummary(values);
     }
     return form.build();
   }

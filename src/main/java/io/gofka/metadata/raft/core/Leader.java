@@ -109,19 +109,21 @@ final class Leader {
       return;
     }
     Progress progress = known.get();
-    if (reply instanceof AppendAccepted accepted) {
-      if (accepted.matchIndex() > state.log.lastIndex()) {
-        return; // No replica of this quorum sends this.
+    switch (reply) {
+      case AppendAccepted accepted -> {
+        if (accepted.matchIndex() > state.log.lastIndex()) {
+          return; // No replica of this quorum sends this.
+        }
+        progress.onMatch(accepted.matchIndex(), sender.nextRound());
       }
-      progress.onMatch(accepted.matchIndex(), sender.nextRound());
-    } else if (reply instanceof AppendRejected rejected) {
-      if (progress.hasLostEntries(rejected)) {
-        progress.startOver(backOff(rejected));
-      } else if (progress.isNews(rejected)) {
-        progress.becomeProbe(backOff(rejected));
+      case AppendRejected rejected -> {
+        if (progress.hasLostEntries(rejected)) {
+          progress.startOver(backOff(rejected));
+        } else if (progress.isNews(rejected)) {
+          progress.becomeProbe(backOff(rejected));
+        }
       }
-    } else if (reply instanceof SnapshotReply received) {
-      onSnapshotReply(progress, received);
+      case SnapshotReply received -> onSnapshotReply(progress, received);
     }
     progress.onRound(reply.round());
     progress.onContact(from, reply.formed(), state.log.lastIndex() + 1, nowMs);

@@ -111,11 +111,8 @@ public final class RaftCore {
     }
     return handle(
         () -> {
-          if (message instanceof VoteRequest request) {
-            roles.onVoteRequest(from, request, nowMs); // Its term counts only if it may win.
-            return;
-          }
-          if (message.term() > state.term()) {
+          // The term of a vote request counts only if the candidate may win.
+          if (!(message instanceof VoteRequest) && message.term() > state.term()) {
             roles.becomeFollower(message.term(), nowMs); // §3.3
           }
           dispatch(from, message, nowMs);
@@ -123,26 +120,23 @@ public final class RaftCore {
   }
 
   private void dispatch(ReplicaKey from, RaftMessage message, long nowMs) {
-    if (message instanceof AppendRequest request) {
-      if (roles.follows(from, request.term(), request.prevIndex(), nowMs)) {
-        receiver.onAppend(from, request);
+    switch (message) {
+      case AppendRequest request -> {
+        if (roles.follows(from, request.term(), request.prevIndex(), nowMs)) {
+          receiver.onAppend(from, request);
+        }
       }
-    } else if (message instanceof SnapshotChunk chunk) {
-      if (roles.follows(from, chunk.term(), -1, nowMs)) {
-        receiver.onChunk(from, chunk);
+      case SnapshotChunk chunk -> {
+        if (roles.follows(from, chunk.term(), -1, nowMs)) {
+          receiver.onChunk(from, chunk);
+        }
       }
-    } else if (message instanceof RaftMessage.Reply reply) {
-      roles.onReply(from, reply, nowMs);
-    } else if (message instanceof VoteReply reply) {
-      roles.onVoteReply(from, reply, nowMs);
-    } else if (message instanceof TransferNow order) {
-      roles.onTransferNow(from, order, nowMs);
-    } else if (message instanceof FollowRequest request) {
-      roles.onFollowRequest(from, request, nowMs);
-    } else if (message instanceof LeaderHint hint) {
-      roles.onLeaderHint(hint);
-    } else {
-      throw new IllegalStateException("unknown message " + message);
+      case RaftMessage.Reply reply -> roles.onReply(from, reply, nowMs);
+      case VoteReply reply -> roles.onVoteReply(from, reply, nowMs);
+      case TransferNow order -> roles.onTransferNow(from, order, nowMs);
+      case FollowRequest request -> roles.onFollowRequest(from, request, nowMs);
+      case LeaderHint hint -> roles.onLeaderHint(hint);
+      case VoteRequest request -> roles.onVoteRequest(from, request, nowMs);
     }
   }
 

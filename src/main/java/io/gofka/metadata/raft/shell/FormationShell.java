@@ -8,6 +8,8 @@ import io.gofka.metadata.raft.formation.Formation;
 import io.gofka.metadata.raft.formation.FormationEffect;
 import io.gofka.metadata.raft.formation.FormationEffect.AskAll;
 import io.gofka.metadata.raft.formation.FormationEffect.AskPromise;
+import io.gofka.metadata.raft.formation.FormationEffect.Form;
+import io.gofka.metadata.raft.formation.FormationEffect.Join;
 import io.gofka.metadata.raft.formation.FormationEffect.Waits;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Vertx;
@@ -68,14 +70,11 @@ final class FormationShell {
       return;
     }
     for (FormationEffect effect : effects) {
-      if (effect instanceof AskAll ask) {
-        ask.peers().forEach((peer, address) -> ask(ask.round(), peer, address));
-      } else if (effect instanceof AskPromise ask) {
-        promises.accept(ask);
-      } else if (effect instanceof Waits waits) {
-        tellOf(waits);
-      } else {
-        decision.accept(effect);
+      switch (effect) {
+        case AskAll ask -> ask.peers().forEach((peer, address) -> ask(ask.round(), peer, address));
+        case AskPromise ask -> promises.accept(ask);
+        case Waits waits -> tellOf(waits);
+        case Form _, Join _ -> decision.accept(effect);
       }
     }
     armTimer();

@@ -17,8 +17,11 @@ import io.gofka.metadata.raft.formation.AcceptorState;
 import io.gofka.metadata.raft.formation.DiscoveredFormation;
 import io.gofka.metadata.raft.formation.Formation;
 import io.gofka.metadata.raft.formation.FormationEffect;
+import io.gofka.metadata.raft.formation.FormationEffect.AskAll;
+import io.gofka.metadata.raft.formation.FormationEffect.AskPromise;
 import io.gofka.metadata.raft.formation.FormationEffect.Form;
 import io.gofka.metadata.raft.formation.FormationEffect.Join;
+import io.gofka.metadata.raft.formation.FormationEffect.Waits;
 import io.gofka.metadata.raft.formation.QuorumFormation;
 import io.gofka.metadata.raft.storage.IdentityFile;
 import io.gofka.metadata.raft.storage.PromiseFile;
@@ -250,20 +253,23 @@ public final class FormationVerticle extends BusVerticle {
   }
 
   private void onDecision(FormationEffect decision) {
-    if (decision instanceof Form && self.whyNotToForm().isPresent()) {
-      settled.tryFail(new IllegalStateException(self.whyNotToForm().get()));
-    } else if (decision instanceof Form form) {
-      LOG.info(
-          "{} forms the quorum of {}, together with {}",
-          self.nodeId(),
-          form.voters().voters().keySet(),
-          form.directories().keySet());
-      settle(identity.formed(form.voters(), form.directories()));
-    } else if (decision instanceof Join join) {
-      tellOf(join);
-      settle(identity.joined());
-    } else {
-      throw new IllegalStateException("unknown effect " + decision);
+    switch (decision) {
+      case Form _ when self.whyNotToForm().isPresent() ->
+          settled.tryFail(new IllegalStateException(self.whyNotToForm().get()));
+      case Form form -> {
+        LOG.info(
+            "{} forms the quorum of {}, together with {}",
+            self.nodeId(),
+            form.voters().voters().keySet(),
+            form.directories().keySet());
+        settle(identity.formed(form.voters(), form.directories()));
+      }
+      case Join join -> {
+        tellOf(join);
+        settle(identity.joined());
+      }
+      case AskAll _, AskPromise _, Waits _ ->
+          throw new IllegalStateException("not a decision: " + decision);
     }
   }
 

@@ -80,13 +80,13 @@ final class PeerSearchShell {
       return;
     }
     for (Effect effect : effects) {
-      if (effect instanceof Ask ask) {
-        bus.request(RaftAddresses.HELLO, new Hello(ask.address()))
-            .map(Optional::of)
-            .otherwise(Optional.empty())
-            .onSuccess(status -> perform(search.onResult(ask, status, clock.nowMs())));
-      } else if (effect instanceof Moved moved) {
-        onMoved.accept(moved);
+      switch (effect) {
+        case Ask ask ->
+            bus.request(RaftAddresses.HELLO, new Hello(ask.address()))
+                .map(Optional::of)
+                .otherwise(Optional.empty())
+                .onSuccess(status -> perform(search.onResult(ask, status, clock.nowMs())));
+        case Moved moved -> onMoved.accept(moved);
       }
     }
     armTimer();

@@ -472,35 +472,27 @@ public final class RaftShell implements ReplicatedLog {
   }
 
   private void perform(RaftEffect effect) {
-    if (effect instanceof Persist persist) {
-      disk.gather(persist);
-    } else if (effect instanceof Send send) {
-      send(send);
-    } else if (effect instanceof Deliver committed) {
-      deliver(committed.committed());
-    } else if (effect instanceof DeliverSnapshot delivered) {
-      Snapshot snapshot = delivered.snapshot();
-      deliveries.add(() -> listener.onSnapshot(snapshot.meta(), snapshot.content().slice()));
-    } else if (effect instanceof LeadershipChanged changed) {
-      onLeadershipChanged(changed);
-    } else if (effect instanceof VotersChanged changed) {
-      onVotersChanged(changed.voters());
-    } else if (effect instanceof AddressLearnt address) {
-      peers.learn(address.nodeId(), address.address());
-      tellAddresses();
-    } else if (effect instanceof ReadReady ready) {
-      // After the entries that the read must include.
-      deliveries.add(() -> complete(ready.id(), ready.index()));
-    } else if (effect instanceof ReadFailed failed) {
-      fail(failed.id(), notController());
-    } else if (effect instanceof VoterChangeDone done) {
-      complete(done.id(), 0);
-    } else if (effect instanceof VoterChangeFailed failed) {
-      fail(failed.id(), new ApiException(failed.errorCode(), failed.message()));
-    } else if (effect instanceof DropPrefix drop) {
-      disk.dropPrefix(drop.beforeIndex());
-    } else {
-      throw new IllegalStateException("unknown effect " + effect);
+    switch (effect) {
+      case Persist persist -> disk.gather(persist);
+      case Send send -> send(send);
+      case Deliver committed -> deliver(committed.committed());
+      case DeliverSnapshot(Snapshot snapshot) ->
+          deliveries.add(() -> listener.onSnapshot(snapshot.meta(), snapshot.content().slice()));
+      case LeadershipChanged changed -> onLeadershipChanged(changed);
+      case VotersChanged(VoterSet voters) -> onVotersChanged(voters);
+      case AddressLearnt address -> {
+        peers.learn(address.nodeId(), address.address());
+        tellAddresses();
+      }
+      case ReadReady(long id, long index) -> {
+        // After the entries that the read must include.
+        deliveries.add(() -> complete(id, index));
+      }
+      case ReadFailed(long id) -> fail(id, notController());
+      case VoterChangeDone(long id) -> complete(id, 0);
+      case VoterChangeFailed failed ->
+          fail(failed.id(), new ApiException(failed.errorCode(), failed.message()));
+      case DropPrefix(long beforeIndex) -> disk.dropPrefix(beforeIndex);
     }
   }
 

@@ -142,24 +142,36 @@ final class PlanSteps {
 
   /** Does nothing for a step that changes no group. */
   private Uni<Void> changeGroup(Step step) {
-    if (step instanceof Step.CommitOffsets commit) {
-      return links
-          .commit(commit)
-          .invoke(() -> openByGroup.merge(commit.group(), -1, Integer::sum))
-          .onFailure()
-          .invoke(cause -> onRefused(commit, cause));
-    } else if (step instanceof Step.SetStartOffsets set && isCopying(set.topicId())) {
-      return links
-          .setStartOffsets(set)
-          .invoke(() -> openByGroup.merge(set.group(), -1, Integer::sum))
-          .onFailure(cause -> !code(cause).equals(ErrorCode.NON_EMPTY_GROUP.toString()))
-          .invoke(
-              cause ->
-                  fail("", "The start offsets of share group " + set.group(), cause.getMessage()));
-    } else if (step instanceof Step.SetGroupSetting set) {
-      return links.setGroupSetting(set).onFailure().invoke(cause -> onRefused(set, cause));
-    }
-    return Uni.createFrom().voidItem();
+    return switch (step) {
+      case Step.CommitOffsets commit ->
+          links
+              .commit(commit)
+              .invoke(() -> openByGroup.merge(commit.group(), -1, Integer::sum))
+              .onFailure()
+              .invoke(cause -> onRefused(commit, cause));
+      case Step.SetStartOffsets set when isCopying(set.topicId()) ->
+          links
+              .setStartOffsets(set)
+              .invoke(() -> openByGroup.merge(set.group(), -1, Integer::sum))
+              .onFailure(cause -> !code(cause).equals(ErrorCode.NON_EMPTY_GROUP.toString()))
+              .invoke(
+                  cause ->
+                      fail(
+                          "",
+                          "The start offsets of share group " + set.group(),
+                          cause.getMessage()));
+      case Step.SetGroupSetting set ->
+          links.setGroupSetting(set).onFailure().invoke(cause -> onRefused(set, cause));
+      case Step.SetStartOffsets _,
+          Step.CreateTopic _,
+          Step.AddPartitions _,
+          Step.SetSettings _,
+          Step.StopTopic _,
+          Step.SetCompleteAt _,
+          Step.MarkUnsure _,
+          Step.ChangeAcls _ ->
+          Uni.createFrom().voidItem();
+    };
   }
 
   private boolean isCopying(UUID topicId) {

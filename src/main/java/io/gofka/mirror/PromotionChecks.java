@@ -100,27 +100,28 @@ final class PromotionChecks {
                 rules.onViews(
                     found.mirror(), ends, found.source(), found.local(), found.timestampMs()))
         .compose(
-            verdict -> {
-              if (verdict instanceof PlannedPromotion.Refused refused) {
-                throw new ApiException(
-                    ErrorCode.POLICY_VIOLATION,
-                    LocalProgress.cut(String.join(" ", refused.reasons())));
-              }
-              if (verdict instanceof PlannedPromotion.Waiting waiting) {
-                List<String> reasons = new ArrayList<>(waiting.reasons());
-                found.failures().stream()
-                    .limit(1)
-                    .map(MirrorPlan.Problem::message)
-                    .forEach(reasons::add);
-                return waiting(reasons);
-              }
-              var ready = (PlannedPromotion.Ready) verdict;
-              return Future.succeededFuture(
-                  describe(topics, ends)
-                      .groupCount(ready.groups())
-                      .differentOffsets(
-                          ready.differences().stream().map(PromotionChecks::describe).toList()));
-            });
+            verdict ->
+                switch (verdict) {
+                  case PlannedPromotion.Refused(List<String> reasons) ->
+                      throw new ApiException(
+                          ErrorCode.POLICY_VIOLATION, LocalProgress.cut(String.join(" ", reasons)));
+                  case PlannedPromotion.Waiting waiting -> {
+                    List<String> reasons = new ArrayList<>(waiting.reasons());
+                    found.failures().stream()
+                        .limit(1)
+                        .map(MirrorPlan.Problem::message)
+                        .forEach(reasons::add);
+                    yield waiting(reasons);
+                  }
+                  case PlannedPromotion.Ready ready ->
+                      Future.succeededFuture(
+                          describe(topics, ends)
+                              .groupCount(ready.groups())
+                              .differentOffsets(
+                                  ready.differences().stream()
+                                      .map(PromotionChecks::describe)
+                                      .toList()));
+                });
   }
 
   private Future<PromoteMirrorResponse> recheck(PromoteMirrorRequest request) {

@@ -235,30 +235,31 @@ final class PartitionCopy {
   }
 
   private void carryOut(CopyStep step) {
-    if (step instanceof CopyStep.FindEnd) {
-      rules.onLocalLog(
-          saved.startOffset(), saved.startOffset(), saved.endOffset(), saved.lastBatch());
-    } else if (step instanceof Align align) {
-      if (align.comparedOffset().isEmpty()) {
-        align(align, Optional.empty());
-      } else if (unpacked.isEmpty()) {
-        waiting = align;
-      } else {
-        align(align, Optional.of(unpacked.get(unpacked.size() - 1).lastBatch()));
+    switch (step) {
+      case CopyStep.FindEnd _ ->
+          rules.onLocalLog(
+              saved.startOffset(), saved.startOffset(), saved.endOffset(), saved.lastBatch());
+      case Align align -> {
+        if (align.comparedOffset().isEmpty()) {
+          align(align, Optional.empty());
+        } else if (unpacked.isEmpty()) {
+          waiting = align;
+        } else {
+          align(align, Optional.of(unpacked.get(unpacked.size() - 1).lastBatch()));
+        }
       }
-    } else if (step instanceof Append && isEarlierPointUnchecked()) {
-      beginAgain();
-    } else if (step instanceof Append append) {
-      take(append);
-    } else if (step instanceof MoveStart move) {
-      moveStart(move);
-      rules.onDone();
-    } else if (step instanceof CopyStep.ReportUnsure report) {
-      doubt(report.next());
-    } else if (step instanceof Stop stop && stop.reason() == StopReason.DIVERGED) {
-      restart("The cluster has lost records that earlier points have.");
-    } else {
-      problem = ((Stop) step).detail();
+      case Append _ when isEarlierPointUnchecked() -> beginAgain();
+      case Append append -> take(append);
+      case MoveStart move -> {
+        moveStart(move);
+        rules.onDone();
+      }
+      case CopyStep.ReportUnsure(Append next) -> doubt(next);
+      case Stop stop when stop.reason() == StopReason.DIVERGED ->
+          restart("The cluster has lost records that earlier points have.");
+      case Stop stop -> problem = stop.detail();
+      case CopyStep.AtSource _, CopyStep.End _, CopyStep.ReportEnd _ ->
+          throw new IllegalStateException("a backup has no local step " + step);
     }
   }
 

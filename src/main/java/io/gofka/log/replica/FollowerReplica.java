@@ -192,18 +192,17 @@ public final class FollowerReplica {
     if (message.leaderEpoch() != leaderEpoch || message.session() != session || !inSession) {
       return effects; // Belongs to an earlier session or leader epoch.
     }
-    if (message instanceof Pushed pushed) {
-      accepted(nowMs);
-      onPushed(pushed, nowMs, effects);
-    } else if (message instanceof Watermark watermark) {
-      accepted(nowMs);
-      onMarks(watermark.highWatermark(), watermark.logStartOffset(), nowMs, effects);
-    } else if (message instanceof Diverged diverged) {
-      onDiverged(diverged, effects);
-    } else if (message instanceof Refused refused) {
-      onRefused(refused, nowMs, effects);
-    } else {
-      throw new IllegalStateException("unknown message: " + message);
+    switch (message) {
+      case Pushed pushed -> {
+        accepted(nowMs);
+        onPushed(pushed, nowMs, effects);
+      }
+      case Watermark watermark -> {
+        accepted(nowMs);
+        onMarks(watermark.highWatermark(), watermark.logStartOffset(), nowMs, effects);
+      }
+      case Diverged diverged -> onDiverged(diverged, effects);
+      case Refused refused -> onRefused(refused, nowMs, effects);
     }
     return effects;
   }

@@ -223,16 +223,14 @@ public final class LeaderReplica {
       }
       follower.restarted(itsBrokerEpoch);
     }
-    if (message instanceof Follow follow) {
-      onFollow(follower, follow, nowMs, effects);
-    } else if (message instanceof Acked acked) {
-      onAcked(follower, acked, nowMs, effects);
-    } else if (message instanceof Unfollow) {
-      if (message.session() == follower.session()) {
-        end(follower, effects);
+    switch (message) {
+      case Follow follow -> onFollow(follower, follow, nowMs, effects);
+      case Acked acked -> onAcked(follower, acked, nowMs, effects);
+      case Unfollow _ -> {
+        if (message.session() == follower.session()) {
+          end(follower, effects);
+        }
       }
-    } else {
-      throw new IllegalStateException("unknown message: " + message);
     }
     update(nowMs, effects);
     return effects;

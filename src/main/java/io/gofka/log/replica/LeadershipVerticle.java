@@ -117,17 +117,15 @@ public final class LeadershipVerticle extends BusVerticle {
 
   private void perform(List<Effect> effects) {
     for (Effect effect : effects) {
-      if (effect instanceof Answer answer) {
-        waiting.remove(answer.requestId()).complete(answer.verdict());
-      } else if (effect instanceof Ask ask) {
-        bus.request(
-                ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
-                new ToBroker<>(ask.brokerId(), question(ask.claims())))
-            .onComplete(
-                leaderEpochs -> perform(questions.onAnswer(ask.brokerId(), leaderEpochs)),
-                silent -> perform(questions.onSilence(ask.brokerId())));
-      } else {
-        throw new IllegalStateException("unknown effect: " + effect);
+      switch (effect) {
+        case Answer(long requestId, Verdict verdict) -> waiting.remove(requestId).complete(verdict);
+        case Ask ask ->
+            bus.request(
+                    ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
+                    new ToBroker<>(ask.brokerId(), question(ask.claims())))
+                .onComplete(
+                    leaderEpochs -> perform(questions.onAnswer(ask.brokerId(), leaderEpochs)),
+                    silent -> perform(questions.onSilence(ask.brokerId())));
       }
     }
   }

@@ -291,20 +291,26 @@ final class LocalSteps {
     for (PendingStep pending : steps) {
       UUID topicId = pending.id().topicId();
       int index = pending.id().partition();
-      if (pending.step() instanceof Stop stop) {
-        var one = new MirroredStop().topicId(topicId).reason(stop.reason().code());
-        one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
-        command.stops().add(one);
-      } else if (pending.step() instanceof CopyStep.ReportUnsure) {
-        command.unsureAtMs(loop.timestampMs()).unsure().add(topicId);
-      } else if (pending.step() instanceof MoveStart move) {
-        var one = new MirroredSkip().topicId(topicId).partition(index);
-        one.startOffset(move.logEndOffset()).endOffset(move.logStartOffset());
-        command.skips().add(one.leaderEpoch(pending.leaderEpoch()));
-      } else {
-        ends.computeIfAbsent(topicId, id -> new MirroredEnd().topicId(id))
-            .partitions()
-            .add(new MirroredPartitionEnd().partition(index).leaderEpoch(pending.leaderEpoch()));
+      switch (pending.step()) {
+        case Stop stop -> {
+          var one = new MirroredStop().topicId(topicId).reason(stop.reason().code());
+          one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
+          command.stops().add(one);
+        }
+        case CopyStep.ReportUnsure _ ->
+            command.unsureAtMs(loop.timestampMs()).unsure().add(topicId);
+        case MoveStart(long logEndOffset, long logStartOffset) -> {
+          var one = new MirroredSkip().topicId(topicId).partition(index);
+          one.startOffset(logEndOffset).endOffset(logStartOffset);
+          command.skips().add(one.leaderEpoch(pending.leaderEpoch()));
+        }
+        case CopyStep.ReportEnd _ ->
+            ends.computeIfAbsent(topicId, id -> new MirroredEnd().topicId(id))
+                .partitions()
+                .add(
+                    new MirroredPartitionEnd().partition(index).leaderEpoch(pending.leaderEpoch()));
+        case CopyStep.AtSource _, CopyStep.FindEnd _, Align _, Append _, CopyStep.End _ ->
+            throw new IllegalStateException("not a step for the controller: " + pending.step());
       }
     }
     command.ends().addAll(ends.values());

@@ -447,24 +447,26 @@ public final class MirroredPartition {
     CopyStep done = inFlight;
     inFlight = null;
     problem = "";
-    if (done instanceof Append) {
-      comparedEpoch = leader.epoch();
-      hasAppended = true;
-      lastBatch = Optional.of(appended);
-      logEndOffset = appended.lastOffset() + 1;
-      source.onCopied(logEndOffset);
-    } else if (done instanceof MoveStart move) {
-      logStartOffset = move.logStartOffset();
-      if (logStartOffset > logEndOffset) {
-        logEndOffset = logStartOffset;
-        lastBatch = Optional.empty();
+    switch (done) {
+      case Append _ -> {
+        comparedEpoch = leader.epoch();
+        hasAppended = true;
+        lastBatch = Optional.of(appended);
+        logEndOffset = appended.lastOffset() + 1;
+        source.onCopied(logEndOffset);
       }
-    } else if (done instanceof ReportUnsure report) {
-      decided = state == State.COPYING ? report.next() : null;
-    } else if (done instanceof End && state == State.ENDING) {
-      decided = new ReportEnd();
-    } else {
-      isFinished = done instanceof ReportEnd || state != State.ENDING;
+      case MoveStart move -> {
+        logStartOffset = move.logStartOffset();
+        if (logStartOffset > logEndOffset) {
+          logEndOffset = logStartOffset;
+          lastBatch = Optional.empty();
+        }
+      }
+      case ReportUnsure(Append next) -> decided = state == State.COPYING ? next : null;
+      case End _ when state == State.ENDING -> decided = new ReportEnd();
+      case ReportEnd _ -> isFinished = true;
+      case End _, Stop _, AtSource _, FindEnd _, Align _ -> isFinished = state != State.ENDING;
+      case null -> isFinished = state != State.ENDING;
     }
   }
 

@@ -189,24 +189,26 @@ public final class PlannedPromotion {
   }
 
   private void check(Step step) {
-    if (step instanceof Step.StopTopic stop) {
-      refuseStopped(stop.topic(), stop.detail());
-    } else if (step instanceof Step.MarkUnsure mark) {
-      refuseUnsure(mark.topic());
-    } else if (step instanceof Step.CreateTopic create) {
-      addFor(create.topic(), Reason.STEP, "Topic %s is not here yet.", create.topic());
-    } else if (step instanceof Step.AddPartitions add) {
-      addFor(add.topic(), Reason.STEP, "Topic %s has more partitions at the source.", add.topic());
-    } else if (step instanceof Step.SetSettings set) {
-      addFor(set.topic(), Reason.STEP, "Topic %s has other settings at the source.", set.topic());
-    } else if (step instanceof Step.CommitOffsets commit
-        && commit.offsets().keySet().stream().anyMatch(each -> isAsked.test(each.topic()))) {
-      add(Reason.STEP, "The offsets of group %s are not here yet.", commit.group());
-    } else if (step instanceof Step.SetStartOffsets set) {
-      String sentence = "The start offsets of share group %s in %s are not here yet.";
-      addFor(set.topic(), Reason.STEP, sentence, set.group(), set.topic());
-    } else if (step instanceof Step.ChangeAcls) {
-      add(Reason.STEP, "The source's ACLs are not here yet.");
+    switch (step) {
+      case Step.StopTopic stop -> refuseStopped(stop.topic(), stop.detail());
+      case Step.MarkUnsure mark -> refuseUnsure(mark.topic());
+      case Step.CreateTopic create ->
+          addFor(create.topic(), Reason.STEP, "Topic %s is not here yet.", create.topic());
+      case Step.AddPartitions add ->
+          addFor(
+              add.topic(), Reason.STEP, "Topic %s has more partitions at the source.", add.topic());
+      case Step.SetSettings set ->
+          addFor(
+              set.topic(), Reason.STEP, "Topic %s has other settings at the source.", set.topic());
+      case Step.CommitOffsets commit
+          when commit.offsets().keySet().stream().anyMatch(each -> isAsked.test(each.topic())) ->
+          add(Reason.STEP, "The offsets of group %s are not here yet.", commit.group());
+      case Step.SetStartOffsets set -> {
+        String sentence = "The start offsets of share group %s in %s are not here yet.";
+        addFor(set.topic(), Reason.STEP, sentence, set.group(), set.topic());
+      }
+      case Step.ChangeAcls _ -> add(Reason.STEP, "The source's ACLs are not here yet.");
+      case Step.CommitOffsets _, Step.SetCompleteAt _, Step.SetGroupSetting _ -> {}
     }
   }
 

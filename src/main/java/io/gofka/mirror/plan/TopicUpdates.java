@@ -40,35 +40,44 @@ public final class TopicUpdates {
   }
 
   private void add(Step step, long timestampMs) {
-    if (step instanceof Step.CreateTopic create) {
-      MirroredCreation creation =
-          new MirroredCreation()
-              .name(create.topic())
-              .sourceTopicId(create.sourceTopicId())
-              .partitions(create.partitions())
-              .replicationFactor((short) create.replicas())
-              .timestampMs(timestampMs)
-              .configs(configs(create.settings()));
-      withRoomFor((long) create.partitions() + create.settings().size()).creations().add(creation);
-    } else if (step instanceof Step.AddPartitions add) {
-      withRoomFor(add.partitions())
-          .growths()
-          .add(new MirroredGrowth().topicId(add.topicId()).partitions(add.partitions()));
-    } else if (step instanceof Step.SetSettings set) {
-      List<MirroredConfig> configs = configs(set.set());
-      set.removed().forEach(key -> configs.add(new MirroredConfig().key(key).value(null)));
-      withRoomFor(configs.size())
-          .settings()
-          .add(new MirroredSettings().topicId(set.topicId()).configs(configs));
-    } else if (step instanceof Step.StopTopic stop) {
-      MirroredStop deleted = new MirroredStop().reason(StopReason.DELETED.code());
-      withRoomFor(1).stops().add(deleted.topicId(stop.topicId()).detail(stop.detail()));
-    } else if (step instanceof Step.SetCompleteAt at) {
-      withRoomFor(1)
-          .completions()
-          .add(new MirroredCompletion().topicId(at.topicId()).timestampMs(at.completeAtMs()));
-    } else if (step instanceof Step.MarkUnsure mark) {
-      withRoomFor(1).unsure().add(mark.topicId());
+    switch (step) {
+      case Step.CreateTopic create -> {
+        MirroredCreation creation =
+            new MirroredCreation()
+                .name(create.topic())
+                .sourceTopicId(create.sourceTopicId())
+                .partitions(create.partitions())
+                .replicationFactor((short) create.replicas())
+                .timestampMs(timestampMs)
+                .configs(configs(create.settings()));
+        withRoomFor((long) create.partitions() + create.settings().size())
+            .creations()
+            .add(creation);
+      }
+      case Step.AddPartitions add ->
+          withRoomFor(add.partitions())
+              .growths()
+              .add(new MirroredGrowth().topicId(add.topicId()).partitions(add.partitions()));
+      case Step.SetSettings set -> {
+        List<MirroredConfig> configs = configs(set.set());
+        set.removed().forEach(key -> configs.add(new MirroredConfig().key(key).value(null)));
+        withRoomFor(configs.size())
+            .settings()
+            .add(new MirroredSettings().topicId(set.topicId()).configs(configs));
+      }
+      case Step.StopTopic stop -> {
+        MirroredStop deleted = new MirroredStop().reason(StopReason.DELETED.code());
+        withRoomFor(1).stops().add(deleted.topicId(stop.topicId()).detail(stop.detail()));
+      }
+      case Step.SetCompleteAt at ->
+          withRoomFor(1)
+              .completions()
+              .add(new MirroredCompletion().topicId(at.topicId()).timestampMs(at.completeAtMs()));
+      case Step.MarkUnsure mark -> withRoomFor(1).unsure().add(mark.topicId());
+      case Step.CommitOffsets _,
+          Step.SetStartOffsets _,
+          Step.SetGroupSetting _,
+          Step.ChangeAcls _ -> {}
     }
   }
 

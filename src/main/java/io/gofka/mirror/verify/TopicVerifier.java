@@ -6,6 +6,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.KeyComparison.Last;
 import io.gofka.mirror.verify.Verification.DifferentKey;
+import io.gofka.mirror.verify.Verification.DifferentOffset;
 import io.gofka.mirror.verify.Verification.EqualInPart;
 import io.gofka.mirror.verify.Verification.EqualKeys;
 import io.gofka.mirror.verify.Verification.EqualRecords;
@@ -81,13 +82,15 @@ public final class TopicVerifier implements AutoCloseable {
       long notCompared = 0;
       for (int i = 0; i < partitions; i++) {
         Verification found = verify(new TopicPartition(topic, i), isCompacted);
-        if (found instanceof EqualRecords records) {
-          equal += records.records();
-        } else if (found instanceof EqualKeys keys) {
-          equal += keys.keys();
-          notCompared += keys.notCompared();
-        } else {
-          return found;
+        switch (found) {
+          case EqualRecords records -> equal += records.records();
+          case EqualKeys keys -> {
+            equal += keys.keys();
+            notCompared += keys.notCompared();
+          }
+          case EqualInPart _, DifferentOffset _, DifferentKey _, Unreadable _ -> {
+            return found;
+          }
         }
       }
       Verification all =

@@ -331,12 +331,10 @@ final class AppendChecks {
   }
 
   private static void settle(QueuedAppend queued, RecordBatch batch, Verdict verdict) {
-    if (verdict instanceof Refused refused) {
-      queued.refuse(refused.why());
-    } else if (verdict instanceof Rewritten rewritten) {
-      queued.acceptedAs(rewritten.batch());
-    } else {
-      accept(queued, batch, ((Accepted) verdict).found());
+    switch (verdict) {
+      case Refused(RecordsRefusedException why) -> queued.refuse(why);
+      case Rewritten rewritten -> queued.acceptedAs(rewritten.batch());
+      case Accepted accepted -> accept(queued, batch, accepted.found());
     }
   }
 

@@ -90,12 +90,11 @@ final class GuidedRepair {
   }
 
   private void onEarlier(Guide guide, Outcome outcome) {
-    if (outcome instanceof Repaired compacted) {
-      proceedSoon(guide, compacted.offsets().endOffset());
-    } else if (outcome instanceof SegmentRepair.Unguided) {
-      tryNextGuide();
-    } else {
-      ended.accept(outcome);
+    switch (outcome) {
+      case Repaired compacted -> proceedSoon(guide, compacted.offsets().endOffset());
+      case SegmentRepair.Unguided _ -> tryNextGuide();
+      case SegmentRepair.Interrupted _, SegmentRepair.Failed _, SegmentRepair.Uncopied _ ->
+          ended.accept(outcome);
     }
   }
 

@@ -235,14 +235,14 @@ final class SegmentRepair {
   }
 
   private void onSearched(OffsetRange range, CopySearch.Result result) {
-    if (result instanceof CopySearch.Taken taken) {
-      onTaken(range, taken);
-    } else if (result instanceof CopySearch.Lost lost) {
-      leaveGap(lost.gap());
-    } else if (result instanceof CopySearch.NotFound notFound) {
-      patchOtherRanges(range, notFound);
-    } else { // The probe has passed.
-      copyIntact();
+    switch (result) {
+      case CopySearch.Taken taken -> onTaken(range, taken);
+      case CopySearch.Lost(Copy gap) -> leaveGap(gap);
+      case CopySearch.NotFound notFound -> patchOtherRanges(range, notFound);
+      case CopySearch.WorthAnAttempt _ -> {
+        // The probe has passed.
+        copyIntact();
+      }
     }
   }
 

@@ -9,10 +9,12 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.damage.SegmentRepair.Failed;
+import io.gofka.log.shard.damage.SegmentRepair.Interrupted;
 import io.gofka.log.shard.damage.SegmentRepair.Outcome;
 import io.gofka.log.shard.damage.SegmentRepair.Parts;
 import io.gofka.log.shard.damage.SegmentRepair.Repaired;
 import io.gofka.log.shard.damage.SegmentRepair.Uncopied;
+import io.gofka.log.shard.damage.SegmentRepair.Unguided;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.metadata.image.PartitionImage;
@@ -257,30 +259,33 @@ final class ShardRepairs {
    */
   private void onEnded(Plan plan, Segment segment, long offset, Outcome outcome) {
     if (table.isReadable(plan.partition)) {
-      if (outcome instanceof Repaired repaired) {
-        long start = Math.min(offset, segment.baseOffset());
-        plan.lacks.remove(segment.baseOffset());
-        plan.problems.remove(segment.baseOffset());
-        // If lost offsets have come back, the restored markers need other places.
-        plan.givenUp =
-            plan.givenUp.filter(
-                lost -> !repaired.givenUp().isEmpty() || lost.countIn(segment) == 0);
-        onRepaired(
-            plan, new OffsetRange(start, repaired.offsets().endOffset()), repaired.givenUp());
-      } else if (outcome instanceof Uncopied uncopied) {
-        uncopied.patches().repaired().forEach(range -> onPatched(plan, range));
-        if (!uncopied.guides().isEmpty()) {
-          Consumer<Outcome> ended = guided -> onEnded(plan, segment, offset, guided);
-          new GuidedRepair(parts, plan.partition, segment, plan.givenUp, uncopied, ended)
-              .tryNextGuide();
-          return;
+      switch (outcome) {
+        case Repaired(OffsetRange offsets, List<OffsetRange> givenUp) -> {
+          long start = Math.min(offset, segment.baseOffset());
+          plan.lacks.remove(segment.baseOffset());
+          plan.problems.remove(segment.baseOffset());
+          // If lost offsets have come back, the restored markers need other places.
+          plan.givenUp =
+              plan.givenUp.filter(lost -> !givenUp.isEmpty() || lost.countIn(segment) == 0);
+          onRepaired(plan, new OffsetRange(start, offsets.endOffset()), givenUp);
         }
-        plan.nextOffset = segment.endOffset();
-        onUncopied(plan, segment, uncopied);
-      } else if (outcome instanceof Failed failed) {
-        plan.nextOffset = segment.endOffset();
-        report(plan, segment, "Its segment can't be written anew: " + failed.cause() + ".");
-        plan.backoff.useLongest(); // An attempt may fill the disk for a moment.
+        case Uncopied uncopied -> {
+          uncopied.patches().repaired().forEach(range -> onPatched(plan, range));
+          if (!uncopied.guides().isEmpty()) {
+            Consumer<Outcome> ended = guided -> onEnded(plan, segment, offset, guided);
+            new GuidedRepair(parts, plan.partition, segment, plan.givenUp, uncopied, ended)
+                .tryNextGuide();
+            return;
+          }
+          plan.nextOffset = segment.endOffset();
+          onUncopied(plan, segment, uncopied);
+        }
+        case Failed(Throwable cause) -> {
+          plan.nextOffset = segment.endOffset();
+          report(plan, segment, "Its segment can't be written anew: " + cause + ".");
+          plan.backoff.useLongest(); // An attempt may fill the disk for a moment.
+        }
+        case Interrupted _, Unguided _ -> {}
       }
     }
     endAttempt(plan);

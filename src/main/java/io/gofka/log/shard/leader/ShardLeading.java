@@ -309,23 +309,25 @@ public final class ShardLeading {
       ShardPartition partition, LedPartition led, List<LeaderReplica.Effect> effects) {
     for (int i = 0; i < effects.size(); i++) {
       LeaderReplica.Effect effect = effects.get(i);
-      if (effect instanceof LeaderReplica.HighWatermarkAdvanced advanced) {
-        onCommitted(partition, led, advanced.highWatermark());
-      } else if (effect instanceof LeaderReplica.Send send) {
-        push.send(send.followerId(), send.message());
-      } else if (effect instanceof LeaderReplica.SessionBegun begun) {
-        push.begin(
-            partition, begun.followerId(), led.leaderEpoch(), begun.session(), begun.fromOffset());
-      } else if (effect instanceof LeaderReplica.SessionEnded ended) {
-        push.end(partition, ended.followerId());
-      } else if (effect instanceof LeaderReplica.IsrProposed proposed) {
-        if (!led.withhold(proposed.change())) {
-          isrRequests.add(new IsrRequests.Asker(partition, led), proposed.change());
+      switch (effect) {
+        case LeaderReplica.HighWatermarkAdvanced(long highWatermark) ->
+            onCommitted(partition, led, highWatermark);
+        case LeaderReplica.Send(int followerId, LeaderMessage message) ->
+            push.send(followerId, message);
+        case LeaderReplica.SessionBegun begun ->
+            push.begin(
+                partition,
+                begun.followerId(),
+                led.leaderEpoch(),
+                begun.session(),
+                begun.fromOffset());
+        case LeaderReplica.SessionEnded(int followerId) -> push.end(partition, followerId);
+        case LeaderReplica.IsrProposed(IsrChange change) -> {
+          if (!led.withhold(change)) {
+            isrRequests.add(new IsrRequests.Asker(partition, led), change);
+          }
         }
-      } else if (effect instanceof LeaderReplica.IsrChanged changed) {
-        onIsrChanged(partition, led, changed);
-      } else {
-        throw new IllegalStateException("unknown effect: " + effect);
+        case LeaderReplica.IsrChanged changed -> onIsrChanged(partition, led, changed);
       }
     }
   }

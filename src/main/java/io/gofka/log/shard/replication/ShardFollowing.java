@@ -268,44 +268,45 @@ public final class ShardFollowing {
   private void performWithoutSteps(
       ShardPartition partition, FollowedPartition followed, List<FollowerReplica.Effect> effects) {
     for (FollowerReplica.Effect effect : effects) {
-      if (effect instanceof FollowerReplica.Send send) {
-        send(followed, send.message());
-      } else if (effect instanceof FollowerReplica.Append append) {
-        append.pushed().records().retain();
-        queuedBytes += append.pushed().records().readableBytes();
-        followed.steps().add(new Append(append.pushed()));
-      } else if (effect instanceof FollowerReplica.Sync) {
-        followed.steps().add(new Sync());
-      } else if (effect instanceof FollowerReplica.TruncateTo cut) {
-        followed.steps().add(new TruncateTo(cut.offset(), cut.belowHighWatermark()));
-      } else if (effect instanceof FollowerReplica.TruncateFullyAndStartAt start) {
-        LOG.info(
-            "{}: the leader's log begins at {}, after the end of this one at {}: it is copied anew"
-                + " from there",
-            partition.id(),
-            start.offset(),
-            partition.log().logEndOffset());
-        followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
-      } else if (effect instanceof FollowerReplica.Adopt adopt) {
-        followed.steps().add(new Adopt(adopt.pointer()));
-      } else if (effect instanceof FollowerReplica.ReplicateAgain && !reports.mayEmpty(partition)) {
-        perform(partition, followed, followed.replica().onTruncated(loop.nowMs())); // It pauses.
-      } else if (effect instanceof FollowerReplica.ReplicateAgain) {
-        LOG.warn(
-            "{}: the log is deleted and copied again from leader {}: it ends at {}, and the two"
-                + " could differ because records were compacted away or given up."
-                + " The old log is set aside until the replica is in sync",
-            partition.id(),
-            followed.leaderId(),
-            partition.log().logEndOffset());
-        followed.steps().add(new ReplicateAgain());
-      } else if (effect instanceof FollowerReplica.HighWatermarkAdvanced advanced) {
-        commits.onCommitted(partition, advanced.highWatermark());
-      } else if (effect instanceof FollowerReplica.LogStartAdvanced advanced) {
-        deleteBefore(partition, partition.log().tier().onLeaderStart(advanced.logStartOffset()));
-        tier.maybeConfirm(partition);
-      } else {
-        throw new IllegalStateException("unknown effect: " + effect);
+      switch (effect) {
+        case FollowerReplica.Send send -> send(followed, send.message());
+        case FollowerReplica.Append append -> {
+          append.pushed().records().retain();
+          queuedBytes += append.pushed().records().readableBytes();
+          followed.steps().add(new Append(append.pushed()));
+        }
+        case FollowerReplica.Sync _ -> followed.steps().add(new Sync());
+        case FollowerReplica.TruncateTo cut ->
+            followed.steps().add(new TruncateTo(cut.offset(), cut.belowHighWatermark()));
+        case FollowerReplica.TruncateFullyAndStartAt start -> {
+          LOG.info(
+              "{}: the leader's log begins at {}, after the end of this one at {}: it is copied anew"
+                  + " from there",
+              partition.id(),
+              start.offset(),
+              partition.log().logEndOffset());
+          followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
+        }
+        case FollowerReplica.Adopt adopt -> followed.steps().add(new Adopt(adopt.pointer()));
+        case FollowerReplica.ReplicateAgain _ when !reports.mayEmpty(partition) -> {
+          perform(partition, followed, followed.replica().onTruncated(loop.nowMs())); // It pauses.
+        }
+        case FollowerReplica.ReplicateAgain _ -> {
+          LOG.warn(
+              "{}: the log is deleted and copied again from leader {}: it ends at {}, and the two"
+                  + " could differ because records were compacted away or given up."
+                  + " The old log is set aside until the replica is in sync",
+              partition.id(),
+              followed.leaderId(),
+              partition.log().logEndOffset());
+          followed.steps().add(new ReplicateAgain());
+        }
+        case FollowerReplica.HighWatermarkAdvanced(long highWatermark) ->
+            commits.onCommitted(partition, highWatermark);
+        case FollowerReplica.LogStartAdvanced(long logStartOffset) -> {
+          deleteBefore(partition, partition.log().tier().onLeaderStart(logStartOffset));
+          tier.maybeConfirm(partition);
+        }
       }
     }
     OptionalLong deadlineMs = followed.replica().deadlineMs();
@@ -412,31 +413,30 @@ public final class ShardFollowing {
       }
       Step next = followed.steps().remove();
       followed.underWay(true);
-      if (next instanceof Append append) {
-        begin(partition, followed, append.pushed());
-      } else if (next instanceof Sync) {
-        sync(partition, followed);
-      } else if (next instanceof TruncateTo cut) {
-        truncate(partition, followed, cut);
-      } else if (next instanceof Adopt adopt) {
-        adoptions.adopt(
-            partition,
-            adopt.pointer(),
-            wanted(partition, followed),
-            () -> ended(partition, followed, Ended.TRUNCATED));
-      } else if (next instanceof TruncateFullyAndStartAt start) {
-        // The leader has deleted these offsets, but perhaps with other records.
-        startAt(
-            partition,
-            followed,
-            start.offset(),
-            () ->
-                SetAsideRules.forUncompared(
-                    partition.image(),
-                    partition.replicaLog().lastRecordEpoch(),
-                    partition.log().logEndOffset()));
-      } else if (next instanceof ReplicateAgain) {
-        startAt(partition, followed, 0, () -> Optional.of(SetAsideReason.COPIED_AGAIN));
+      switch (next) {
+        case Append append -> begin(partition, followed, append.pushed());
+        case Sync _ -> sync(partition, followed);
+        case TruncateTo cut -> truncate(partition, followed, cut);
+        case Adopt adopt ->
+            adoptions.adopt(
+                partition,
+                adopt.pointer(),
+                wanted(partition, followed),
+                () -> ended(partition, followed, Ended.TRUNCATED));
+        case TruncateFullyAndStartAt start -> {
+          // The leader has deleted these offsets, but perhaps with other records.
+          startAt(
+              partition,
+              followed,
+              start.offset(),
+              () ->
+                  SetAsideRules.forUncompared(
+                      partition.image(),
+                      partition.replicaLog().lastRecordEpoch(),
+                      partition.log().logEndOffset()));
+        }
+        case ReplicateAgain _ ->
+            startAt(partition, followed, 0, () -> Optional.of(SetAsideReason.COPIED_AGAIN));
       }
     }
   }

@@ -197,36 +197,35 @@ final class PartitionUploads {
   // ---- steps
 
   private void carryOut(TierStep step) {
-    if (step instanceof PutPiece piece) {
-      put = piece;
-      uploads.awaitTurn(this);
-    } else if (step instanceof TierStep.Load load) {
-      call(
-          bucket -> TierObjects.manifest(bucket, load.key()),
-          manifest -> rules.onLoaded(manifest, loop.nowMs()));
-    } else if (step instanceof TierStep.Check check) {
-      call(bucket -> ObjectCheck.compare(bucket, check), this::onChecked);
-    } else if (step instanceof TierStep.FindPieces find) {
-      findPieces(find);
-    } else if (step instanceof TierStep.PutMeta it) {
-      change(bucket -> bucket.put(it.key().toString(), it.meta().encode(it.key())));
-    } else if (step instanceof TierStep.PutManifest it) {
-      change(bucket -> bucket.put(it.key().toString(), it.manifest().encode(it.key())));
-    } else if (step instanceof TierStep.Report report) {
-      ask(
-          update(pointer.startOffset())
-              .listedGeneration(report.listedGeneration())
-              .borrowedFolders(report.borrowedFolders()));
-    } else if (step instanceof TierStep.RaiseStart raise) {
-      ask(update(raise.startOffset()));
-    } else {
-      TierPointer next = ((TierStep.Commit) step).pointer();
-      ask(
-          update(next.startOffset())
-              .manifest(next.manifest())
-              .generation(next.generation())
-              .endOffset(next.endOffset())
-              .lastEpoch(next.lastEpoch()));
+    switch (step) {
+      case PutPiece piece -> {
+        put = piece;
+        uploads.awaitTurn(this);
+      }
+      case TierStep.Load(ObjectKey key) ->
+          call(
+              bucket -> TierObjects.manifest(bucket, key),
+              manifest -> rules.onLoaded(manifest, loop.nowMs()));
+      case TierStep.Check check ->
+          call(bucket -> ObjectCheck.compare(bucket, check), this::onChecked);
+      case TierStep.FindPieces find -> findPieces(find);
+      case TierStep.PutMeta it ->
+          change(bucket -> bucket.put(it.key().toString(), it.meta().encode(it.key())));
+      case TierStep.PutManifest(ObjectKey key, Manifest manifest) ->
+          change(bucket -> bucket.put(key.toString(), manifest.encode(key)));
+      case TierStep.Report(long listedGeneration, List<String> borrowedFolders) ->
+          ask(
+              update(pointer.startOffset())
+                  .listedGeneration(listedGeneration)
+                  .borrowedFolders(borrowedFolders));
+      case TierStep.RaiseStart(long startOffset) -> ask(update(startOffset));
+      case TierStep.Commit(TierPointer next) ->
+          ask(
+              update(next.startOffset())
+                  .manifest(next.manifest())
+                  .generation(next.generation())
+                  .endOffset(next.endOffset())
+                  .lastEpoch(next.lastEpoch()));
     }
   }
 

@@ -82,13 +82,13 @@ public final class SchemaCache {
   }
 
   private Future<Sized> fetch(SchemaId named) {
-    if (named instanceof SchemaId.Guid guid) {
-      return registry
-          .schema(guid.guid())
-          .compose(schema -> registry.idsOf(guid.guid()).compose(all -> sized(all.get(0), schema)));
-    }
-    int id = ((SchemaId.Id) named).id();
-    return registry.schema(id).compose(schema -> sized(id, schema));
+    return switch (named) {
+      case SchemaId.Guid(UUID guid) ->
+          registry
+              .schema(guid)
+              .compose(schema -> registry.idsOf(guid).compose(all -> sized(all.get(0), schema)));
+      case SchemaId.Id(int id) -> registry.schema(id).compose(schema -> sized(id, schema));
+    };
   }
 
   /**

@@ -28,8 +28,8 @@ final class SchemaMutants {
         new Mutant(
             "the id of a deleted schema can be imported after compaction",
             FOLDER + "Subjects.java",
-            "known.add(retired.id(), retired.fingerprint());",
-            ""),
+            "known.add(id, fingerprint);",
+            "{}"),
         new Mutant(
             "the ids of a deleted topic are forgotten at a restart",
             FOLDER + "RegistryVerticle.java",

@@ -293,13 +293,15 @@ final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner
     if (hasEndedLogin() && !altersUsers(answered)) {
       discard(answered.reply()); // It may have a delegation token that is newer than the removal.
       close(endOfLogin());
-    } else if (answered.reply() instanceof Reply.Response response) {
-      draining |= response.isLast();
-      write(answered, response.message());
-    } else if (answered.reply() instanceof Reply.Nothing) {
-      charge(answered, 0, 0);
-    } else if (answered.reply() instanceof Reply.Close close) {
-      close(close.reason());
+    } else {
+      switch (answered.reply()) {
+        case Reply.Response(ApiMessage message, boolean isLast) -> {
+          draining |= isLast;
+          write(answered, message);
+        }
+        case Reply.Nothing _ -> charge(answered, 0, 0);
+        case Reply.Close close -> close(close.reason());
+      }
     }
   }
 

@@ -182,20 +182,16 @@ public final class ConnectionGate {
   }
 
   private void carryOut(Effect effect) {
-    if (effect instanceof Admitted admitted) {
-      arrivals.remove(admitted.connection()).admit();
-    } else if (effect instanceof Refused refused) {
-      arrivals.remove(refused.connection()).refuse(refused.why());
-    } else if (effect instanceof Queued queued) {
-      stopAccepting(arrivals.get(queued.connection()));
-    } else if (effect instanceof QueueEmptied emptied) {
-      accept(emptied.listener());
-    } else if (effect instanceof RoomWanted wanted) {
-      // It fails only if the loop shuts down and cancels the pause. A retry would keep the loop
-      // alive.
-      makeRoom(wanted.listeners()).onSuccess(done -> perform(quota::onRoomMade));
-    } else {
-      throw new IllegalStateException("an effect that isn't handled: " + effect);
+    switch (effect) {
+      case Admitted(long connection) -> arrivals.remove(connection).admit();
+      case Refused(long connection, String why) -> arrivals.remove(connection).refuse(why);
+      case Queued(long connection) -> stopAccepting(arrivals.get(connection));
+      case QueueEmptied(String listener) -> accept(listener);
+      case RoomWanted(Set<String> listeners) -> {
+        // It fails only if the loop shuts down and cancels the pause. A retry would keep the loop
+        // alive.
+        makeRoom(listeners).onSuccess(done -> perform(quota::onRoomMade));
+      }
     }
   }
 

@@ -153,25 +153,28 @@ final class ConnectionLogin implements ApiHandler<ApiMessage> {
   private Future<Reply> onResult(ApiMessage request, LoginResult evaluated) {
     boolean expectsLastAnswer = session.expectsLastAnswer();
     LoginResult result = session.onResult(evaluated, clock.nowMs(), clock.timestampMs());
-    if (result instanceof Refused refused) {
-      String message = "Authentication failed: " + refused.forClient();
-      return fail(
-          refused,
-          errorResponse(request, new ApiException(ErrorCode.SASL_AUTHENTICATION_FAILED, message)));
-    }
-    if (result instanceof Accepted accepted) {
-      cancelDeadline();
-      String user = accepted.principal().toString();
-      names =
-          accepted.byToken()
-              ? List.of(EndedLogins.ofUser(user), EndedLogins.byTokensOf(user))
-              : List.of(EndedLogins.ofUser(user));
-      connection.authenticated(accepted.principal());
-      return expectsLastAnswer
-          ? answer(accepted.answer(), session.lifetimeMs())
-          : Future.succeededFuture(Reply.NOTHING);
-    }
-    return answer(((Challenge) result).answer(), 0);
+    return switch (result) {
+      case Refused refused -> {
+        String message = "Authentication failed: " + refused.forClient();
+        yield fail(
+            refused,
+            errorResponse(
+                request, new ApiException(ErrorCode.SASL_AUTHENTICATION_FAILED, message)));
+      }
+      case Accepted accepted -> {
+        cancelDeadline();
+        String user = accepted.principal().toString();
+        names =
+            accepted.byToken()
+                ? List.of(EndedLogins.ofUser(user), EndedLogins.byTokensOf(user))
+                : List.of(EndedLogins.ofUser(user));
+        connection.authenticated(accepted.principal());
+        yield expectsLastAnswer
+            ? answer(accepted.answer(), session.lifetimeMs())
+            : Future.succeededFuture(Reply.NOTHING);
+      }
+      case Challenge challenge -> answer(challenge.answer(), 0);
+    };
   }
 
   private Future<Reply> answer(String message, long lifetimeMs) {

@@ -113,16 +113,18 @@ final class PartCheck {
   }
 
   private String withoutMatch(SchemaQuery query) {
-    if (query instanceof SchemaQuery.InSubject asked) {
-      return "has the schema id "
-          + asked.id()
-          + ", which is not registered under the subject "
-          + subject
-          + ".";
-    }
-    return query instanceof SchemaQuery.Anywhere asked
-        ? "has the schema id " + asked.id() + ", which is not registered."
-        : "can't be validated: register a JSON Schema under the subject " + subject + ".";
+    return switch (query) {
+      case SchemaQuery.InSubject asked ->
+          "has the schema id "
+              + asked.id()
+              + ", which is not registered under the subject "
+              + subject
+              + ".";
+      case SchemaQuery.Anywhere asked ->
+          "has the schema id " + asked.id() + ", which is not registered.";
+      case SchemaQuery.Latest _ ->
+          "can't be validated: register a JSON Schema under the subject " + subject + ".";
+    };
   }
 
   private Future<Expectation> expect(Match match, IntFunction<Future<ParsedSchema>> schemas) {

@@ -258,7 +258,7 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
         }
       }
       for (Effect<R> effect : effects) {
-        if (!(effect instanceof Write) && state == State.ACTIVE) {
+        if (state == State.ACTIVE) {
           perform(effect);
         }
       }
@@ -272,24 +272,20 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
   }
 
   private void perform(Effect<R> effect) {
-    if (effect instanceof Answer<R> answer) {
-      take(answer.requestId()).complete(answer.reply());
-    } else if (effect instanceof Report<R> report) {
-      if (report.warning()) {
-        LOG.warn("{}", report.line());
-      } else {
-        LOG.info("{}", report.line());
+    switch (effect) {
+      case Answer<R> answer -> take(answer.requestId()).complete(answer.reply());
+      case Report<R> report -> {
+        if (report.warning()) {
+          LOG.warn("{}", report.line());
+        } else {
+          LOG.info("{}", report.line());
+        }
       }
-    } else if (effect instanceof Refusal<R> refusal) {
-      take(refusal.requestId()).fail(refusal.reason());
-    } else if (effect instanceof Ask<R, ?, ?> ask) {
-      ask(ask);
-    } else if (effect instanceof AskBroker<R, ?, ?> ask) {
-      ask(ask);
-    } else if (effect instanceof Reload<R> reload) {
-      giveUp(reload.error());
-    } else {
-      throw new IllegalStateException("unknown effect: " + effect);
+      case Refusal<R> refusal -> take(refusal.requestId()).fail(refusal.reason());
+      case Ask<R, ?, ?> ask -> ask(ask);
+      case AskBroker<R, ?, ?> ask -> ask(ask);
+      case Reload<R> reload -> giveUp(reload.error());
+      case Write<R> _ -> {} // Queued before the other effects.
     }
   }
 

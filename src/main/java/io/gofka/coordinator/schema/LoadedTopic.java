@@ -5,6 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
 import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
+import io.gofka.coordinator.schema.SchemaRecord.ConfigSet;
+import io.gofka.coordinator.schema.SchemaRecord.IdRetired;
+import io.gofka.coordinator.schema.SchemaRecord.ModeSet;
+import io.gofka.coordinator.schema.SchemaRecord.SubjectCleared;
+import io.gofka.coordinator.schema.SchemaRecord.SubjectDeleted;
 import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
 import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.coordinator.schema.SchemaRecord.Written;
@@ -221,19 +226,22 @@ final class LoadedTopic {
 
   private void apply(SchemaRecord record, Entry entry, long at) {
     boolean applied = subjects.apply(record);
-    if (record instanceof Written written && written.topicId().equals(topicId)) {
-      ownEndOffset = at + 1;
-      hasAwaitedChange |= written.changeId() == awaitedChangeId;
-    } else if (record instanceof VersionRemoved removed) {
-      ignored.remove(removed.name());
-    } else if (record instanceof VersionSet set) {
-      SubjectVersion name = Subjects.name(set.version());
-      if (applied) {
-        ignored.remove(name);
-      } else if (ignored.add(name)) {
-        otherBytes += Subjects.ITEM_BYTES + entry.key().length();
-        warn(at, "%s has the id %s of another schema".formatted(entry.key(), set.version().id()));
+    switch (record) {
+      case Written written when written.topicId().equals(topicId) -> {
+        ownEndOffset = at + 1;
+        hasAwaitedChange |= written.changeId() == awaitedChangeId;
       }
+      case VersionRemoved(SubjectVersion name) -> ignored.remove(name);
+      case VersionSet(Version version) -> {
+        SubjectVersion name = Subjects.name(version);
+        if (applied) {
+          ignored.remove(name);
+        } else if (ignored.add(name)) {
+          otherBytes += Subjects.ITEM_BYTES + entry.key().length();
+          warn(at, "%s has the id %s of another schema".formatted(entry.key(), version.id()));
+        }
+      }
+      case Written _, ConfigSet _, ModeSet _, SubjectDeleted _, SubjectCleared _, IdRetired _ -> {}
     }
     String key = SchemaRecordFormat.key(record);
     if (!key.equals(entry.key())

@@ -37,20 +37,23 @@ record SchemaMatches(Subjects subjects) {
 
   private Stream<Version> versions(SchemaQuery query) {
     Aliases aliases = new Aliases(subjects);
-    if (query instanceof SchemaQuery.InSubject asked) {
-      String subject = aliases.resolve(asked.subject());
-      return uses(asked.id()).filter(use -> use.subject().equals(subject));
-    }
-    return query instanceof SchemaQuery.Latest asked
-        ? subjects.latest(aliases.resolve(asked.subject()), false).stream()
-        : uses(((SchemaQuery.Anywhere) query).id());
+    return switch (query) {
+      case SchemaQuery.InSubject asked -> {
+        String subject = aliases.resolve(asked.subject());
+        yield uses(asked.id()).filter(use -> use.subject().equals(subject));
+      }
+      case SchemaQuery.Latest(String subject) ->
+          subjects.latest(aliases.resolve(subject), false).stream();
+      case SchemaQuery.Anywhere(SchemaId id) -> uses(id);
+    };
   }
 
   private Stream<Version> uses(SchemaId named) {
     List<Integer> ids =
-        named instanceof SchemaId.Guid guid
-            ? subjects.idsOf(guid.guid())
-            : List.of(((SchemaId.Id) named).id());
+        switch (named) {
+          case SchemaId.Guid guid -> subjects.idsOf(guid.guid());
+          case SchemaId.Id(int id) -> List.of(id);
+        };
     return ids.stream().filter(id -> subjects.schema(id).isPresent()).flatMap(subjects::uses);
   }
 }

@@ -55,20 +55,16 @@ final class SchemaRecordFormat {
   }
 
   static String key(SchemaRecord record) {
-    if (record instanceof VersionSet set) {
-      return key(set.version().subject(), set.version().version());
-    } else if (record instanceof VersionRemoved removed) {
-      return key(removed.name().subject(), removed.name().version());
-    } else if (record instanceof ConfigSet set) {
-      return key("CONFIG", set.subject());
-    } else if (record instanceof ModeSet set) {
-      return key("MODE", set.subject());
-    } else if (record instanceof SubjectDeleted deleted) {
-      return key("DELETE_SUBJECT", Optional.of(deleted.subject()));
-    } else if (record instanceof SubjectCleared cleared) {
-      return key("CLEAR_SUBJECT", cleared.subject());
-    }
-    return key("NOOP", Optional.of(record instanceof IdRetired id ? RETIRED + id.id() : WRITTEN));
+    return switch (record) {
+      case VersionSet(Version version) -> key(version.subject(), version.version());
+      case VersionRemoved(SubjectVersion name) -> key(name.subject(), name.version());
+      case ConfigSet set -> key("CONFIG", set.subject());
+      case ModeSet set -> key("MODE", set.subject());
+      case SubjectDeleted deleted -> key("DELETE_SUBJECT", Optional.of(deleted.subject()));
+      case SubjectCleared(Optional<String> subject) -> key("CLEAR_SUBJECT", subject);
+      case IdRetired retired -> key("NOOP", Optional.of(RETIRED + retired.id()));
+      case Written _ -> key("NOOP", Optional.of(WRITTEN));
+    };
   }
 
   private static String key(String subject, int version) {
@@ -91,26 +87,30 @@ final class SchemaRecordFormat {
 
   private static Optional<JsonNode> value(SchemaRecord record) {
     ObjectNode value = JSON.createObjectNode();
-    if (record instanceof VersionSet set) {
-      Version version = set.version();
-      value.put("subject", version.subject()).put("version", version.version());
-      put(value.put("id", version.id()), version.schema());
-      return Optional.of(value.put("deleted", version.deleted()));
-    } else if (record instanceof ConfigSet set) {
-      set.subject().ifPresent(subject -> value.put("subject", subject));
-      return set.config().map(config -> put(value, config));
-    } else if (record instanceof ModeSet set) {
-      set.subject().ifPresent(subject -> value.put("subject", subject));
-      return set.mode().map(mode -> value.put("mode", mode.name()));
-    } else if (record instanceof SubjectDeleted deleted) {
-      return Optional.of(value.put("subject", deleted.subject()).put("version", deleted.version()));
-    } else if (record instanceof IdRetired retired) {
-      return Optional.of(value.put("id", retired.id()).put("fingerprint", retired.fingerprint()));
-    } else if (record instanceof Written written) {
-      value.put("topicId", written.topicId().toString()).put("changeId", written.changeId());
-      return Optional.of(value.put("highestId", written.highestId()));
-    }
-    return Optional.empty();
+    return switch (record) {
+      case VersionSet(Version version) -> {
+        value.put("subject", version.subject()).put("version", version.version());
+        put(value.put("id", version.id()), version.schema());
+        yield Optional.of(value.put("deleted", version.deleted()));
+      }
+      case ConfigSet set -> {
+        set.subject().ifPresent(subject -> value.put("subject", subject));
+        yield set.config().map(config -> put(value, config));
+      }
+      case ModeSet set -> {
+        set.subject().ifPresent(subject -> value.put("subject", subject));
+        yield set.mode().map(mode -> value.put("mode", mode.name()));
+      }
+      case SubjectDeleted(String subject, int version) ->
+          Optional.of(value.put("subject", subject).put("version", version));
+      case IdRetired(int id, long fingerprint) ->
+          Optional.of(value.put("id", id).put("fingerprint", fingerprint));
+      case Written written -> {
+        value.put("topicId", written.topicId().toString()).put("changeId", written.changeId());
+        yield Optional.of(value.put("highestId", written.highestId()));
+      }
+      case VersionRemoved _, SubjectCleared _ -> Optional.empty();
+    };
   }
 
   private static void put(ObjectNode value, Schema schema) {

@@ -64,27 +64,24 @@ final class Subjects {
 
   /** False for a version whose id has another schema: it is ignored. */
   boolean apply(SchemaRecord record) {
-    if (record instanceof VersionSet set) {
-      return put(set.version());
-    } else if (record instanceof VersionRemoved removed) {
-      find(removed.name()).ifPresent(this::remove);
-    } else if (record instanceof ConfigSet set) {
-      set(configs, set.subject(), set.config());
-    } else if (record instanceof ModeSet set) {
-      set(modes, set.subject(), set.mode());
-    } else if (record instanceof SubjectDeleted deleted) {
-      versions(deleted.subject(), false).stream()
-          .filter(each -> each.version() <= deleted.version())
-          .forEach(each -> put(softlyDeleted(each)));
-    } else if (record instanceof SubjectCleared cleared) {
-      cleared.subject().map(List::of).orElseGet(() -> names("").toList()).stream()
-          .flatMap(subject -> versions(subject, true).stream())
-          .filter(Version::deleted)
-          .forEach(this::remove);
-    } else if (record instanceof IdRetired retired) {
-      known.add(retired.id(), retired.fingerprint());
-    } else if (record instanceof Written written) {
-      known.raiseTo(written.highestId());
+    switch (record) {
+      case VersionSet(Version version) -> {
+        return put(version);
+      }
+      case VersionRemoved(SubjectVersion name) -> find(name).ifPresent(this::remove);
+      case ConfigSet set -> set(configs, set.subject(), set.config());
+      case ModeSet set -> set(modes, set.subject(), set.mode());
+      case SubjectDeleted(String subject, int version) ->
+          versions(subject, false).stream()
+              .filter(each -> each.version() <= version)
+              .forEach(each -> put(softlyDeleted(each)));
+      case SubjectCleared cleared ->
+          cleared.subject().map(List::of).orElseGet(() -> names("").toList()).stream()
+              .flatMap(subject -> versions(subject, true).stream())
+              .filter(Version::deleted)
+              .forEach(this::remove);
+      case IdRetired(int id, long fingerprint) -> known.add(id, fingerprint);
+      case Written written -> known.raiseTo(written.highestId());
     }
     return true;
   }

@@ -101,12 +101,11 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
   @Override
   public Future<Reply> handle(FetchRequest request, RequestContext context) {
     long nowMs = Clock.SYSTEM.nowMs();
-    Fetch fetch = sessions.begin(sessionRequest(request, context.apiVersion()), nowMs);
-    if (fetch instanceof Fetch.Accepted accepted) {
-      return read(request, accepted, context);
-    }
-    ErrorCode error = ((Fetch.Refused) fetch).error();
-    return Future.succeededFuture(Reply.of(new FetchResponse().errorCode(error.code())));
+    return switch (sessions.begin(sessionRequest(request, context.apiVersion()), nowMs)) {
+      case Fetch.Accepted accepted -> read(request, accepted, context);
+      case Fetch.Refused(ErrorCode error) ->
+          Future.succeededFuture(Reply.of(new FetchResponse().errorCode(error.code())));
+    };
   }
 
   private Future<Reply> read(

@@ -41,16 +41,13 @@ public abstract class EpochState<P extends Profile, U> implements Group {
   /** Applies a record of this group. A kind that has records of its own overrides this. */
   @SuppressWarnings("unchecked") // The records of a kind of group have its profiles and units.
   protected void apply(EpochRecord record) {
-    if (record instanceof GroupEpochRecord group) {
-      group.value().ifPresent(value -> groupEpoch = value);
-    } else if (record instanceof TargetEpochRecord target) {
-      target.value().ifPresent(value -> targetEpoch = value);
-    } else if (record instanceof ProfileRecord<?> profile) {
-      members.apply((ProfileRecord<P>) profile);
-    } else if (record instanceof TargetRecord<?> target) {
-      members.apply((TargetRecord<U>) target);
-    } else if (record instanceof CurrentRecord<?> current) {
-      members.apply((CurrentRecord<U>) current);
+    switch (record) {
+      case GroupEpochRecord group -> group.value().ifPresent(value -> groupEpoch = value);
+      case TargetEpochRecord target -> target.value().ifPresent(value -> targetEpoch = value);
+      case ProfileRecord<?> profile -> members.apply((ProfileRecord<P>) profile);
+      case TargetRecord<?> target -> members.apply((TargetRecord<U>) target);
+      case CurrentRecord<?> current -> members.apply((CurrentRecord<U>) current);
+      default -> {} // The records that a kind of group adds.
     }
   }
 

@@ -14,6 +14,7 @@ import io.gofka.coordinator.share.state.ShareRecord.Update;
 import io.gofka.coordinator.share.state.StateOperation.Delete;
 import io.gofka.coordinator.share.state.StateOperation.Initialize;
 import io.gofka.coordinator.share.state.StateOperation.Read;
+import io.gofka.coordinator.share.state.StateOperation.ReadSummary;
 import io.gofka.coordinator.share.state.StateOperation.Write;
 import io.gofka.coordinator.share.state.StateTable.Entry;
 import io.gofka.metadata.image.ClusterImage;
@@ -98,23 +99,19 @@ public final class ShareCoordinator implements StateMachine<ShareRecord> {
   private Decision decide(Step<ShareRecord> step, StateOperation operation) {
     long timestampMs = step.timestampMs();
     ShareKey key = operation.key();
-    if (operation instanceof Delete delete) {
-      return delete(delete);
-    }
-    if (!key.existsIn(image.get())) {
+    if (!(operation instanceof Delete) && !key.existsIn(image.get())) {
       throw refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, key, "the partition doesn't exist");
     }
-    if (operation instanceof Initialize initialize) {
-      return initialize(initialize, timestampMs);
-    }
-    if (operation instanceof Read read) {
-      return read(read, timestampMs);
-    }
-    if (operation instanceof Write write) {
-      return write(step, write);
-    }
-    ShareState state = table.get(key).map(Entry::state).orElse(ShareState.NONE);
-    return new Decision(List.of(), StateResult.of(state.withoutBatches()));
+    return switch (operation) {
+      case Initialize initialize -> initialize(initialize, timestampMs);
+      case Read read -> read(read, timestampMs);
+      case Write write -> write(step, write);
+      case ReadSummary _ -> {
+        ShareState state = table.get(key).map(Entry::state).orElse(ShareState.NONE);
+        yield new Decision(List.of(), StateResult.of(state.withoutBatches()));
+      }
+      case Delete delete -> delete(delete);
+    };
   }
 
   private Decision initialize(Initialize initialize, long timestampMs) {

@@ -72,16 +72,20 @@ public final class ShareCoordinatorVerticle
           ErrorCode.INVALID_REQUEST, "a group id has 1 to " + Short.MAX_VALUE + " bytes");
     }
     atLeast(0, operation.key().partition().partition(), "partition");
-    if (operation instanceof StateOperation.Initialize initialize) {
-      atLeast(0, initialize.stateEpoch(), "state epoch");
-      atLeast(ShareState.NOT_SET, initialize.startOffset(), "start offset");
-    } else if (operation instanceof StateOperation.Read read) {
-      atLeast(ShareState.NOT_SET, read.leaderEpoch(), "leader epoch");
-    } else if (operation instanceof StateOperation.Write write) {
-      atLeast(ShareState.NOT_SET, write.stateEpoch(), "state epoch");
-      atLeast(ShareState.NOT_SET, write.leaderEpoch(), "leader epoch");
-      atLeast(ShareState.NOT_SET, write.startOffset(), "start offset");
-      atLeast(ShareState.NOT_SET, write.deliveryCompleteCount(), "delivery complete count");
+    switch (operation) {
+      case StateOperation.Initialize initialize -> {
+        atLeast(0, initialize.stateEpoch(), "state epoch");
+        atLeast(ShareState.NOT_SET, initialize.startOffset(), "start offset");
+      }
+      case StateOperation.Read read ->
+          atLeast(ShareState.NOT_SET, read.leaderEpoch(), "leader epoch");
+      case StateOperation.Write write -> {
+        atLeast(ShareState.NOT_SET, write.stateEpoch(), "state epoch");
+        atLeast(ShareState.NOT_SET, write.leaderEpoch(), "leader epoch");
+        atLeast(ShareState.NOT_SET, write.startOffset(), "start offset");
+        atLeast(ShareState.NOT_SET, write.deliveryCompleteCount(), "delivery complete count");
+      }
+      case StateOperation.Delete _, StateOperation.ReadSummary _ -> {}
     }
     return operation;
   }

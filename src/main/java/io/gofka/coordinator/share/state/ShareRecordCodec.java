@@ -49,12 +49,13 @@ final class ShareRecordCodec implements RecordCodec<ShareRecord> {
 
   @Override
   public Optional<ByteBuf> value(ByteBufAllocator allocator, ShareRecord record) {
-    if (record instanceof Snapshot snapshot) {
-      return Optional.of(CoordinatorRecords.writeValue(allocator, stored(snapshot), VALUE_VERSION));
-    }
-    return record instanceof Update update
-        ? Optional.of(CoordinatorRecords.writeValue(allocator, stored(update), VALUE_VERSION))
-        : Optional.empty();
+    return switch (record) {
+      case Snapshot snapshot ->
+          Optional.of(CoordinatorRecords.writeValue(allocator, stored(snapshot), VALUE_VERSION));
+      case Update update ->
+          Optional.of(CoordinatorRecords.writeValue(allocator, stored(update), VALUE_VERSION));
+      case ShareRecord.Tombstone _ -> Optional.empty();
+    };
   }
 
   private static ShareSnapshotValue stored(Snapshot snapshot) {

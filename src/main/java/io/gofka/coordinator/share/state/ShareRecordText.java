@@ -29,12 +29,12 @@ public record ShareRecordText(String about, String said) {
   }
 
   private static String said(ShareRecord record) {
-    if (record instanceof ShareRecord.Snapshot snapshot) {
-      return said("snapshot", snapshot.state().startOffset(), snapshot.state().batches());
-    }
-    return record instanceof ShareRecord.Update update
-        ? said("update", update.startOffset(), update.batches())
-        : "state deleted";
+    return switch (record) {
+      case ShareRecord.Snapshot snapshot ->
+          said("snapshot", snapshot.state().startOffset(), snapshot.state().batches());
+      case ShareRecord.Update update -> said("update", update.startOffset(), update.batches());
+      case ShareRecord.Tombstone _ -> "state deleted";
+    };
   }
 
   private static String said(String kind, long startOffset, List<StateBatch> batches) {

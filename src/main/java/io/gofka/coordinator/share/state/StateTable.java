@@ -61,12 +61,12 @@ final class StateTable {
 
   void apply(ShareRecord record) {
     count(record.key(), -1);
-    if (record instanceof Update update) {
-      // Without an entry its snapshot was pruned, so a later snapshot or a tombstone follows.
-      entries.computeIfPresent(update.key(), (key, entry) -> updated(entry, update));
-    } else {
-      entries.remove(record.key());
-      if (record instanceof Snapshot snapshot) {
+    switch (record) {
+      case Update update ->
+          // Without an entry its snapshot was pruned, so a later snapshot or a tombstone follows.
+          entries.computeIfPresent(update.key(), (key, entry) -> updated(entry, update));
+      case Snapshot snapshot -> {
+        entries.remove(snapshot.key());
         entries.put(
             snapshot.key(),
             new Entry(
@@ -77,6 +77,7 @@ final class StateTable {
                 endOffset,
                 0));
       }
+      case ShareRecord.Tombstone _ -> entries.remove(record.key());
     }
     count(record.key(), 1);
     endOffset++;

@@ -133,20 +133,22 @@ public final class SaslSession {
    */
   public LoginResult onResult(LoginResult result, long nowMs, long timestampMs) {
     challenge = result instanceof Challenge next ? Optional.of(next) : Optional.empty();
-    if (result instanceof Refused) {
-      phase = Phase.FAILED;
-    } else if (result instanceof Accepted accepted) {
-      Principal user = accepted.principal().withoutGroups();
-      if (login.isPresent() && !login.get().principal().withoutGroups().equals(user)) {
-        phase = Phase.FAILED;
-        return Refused.because(
-            accepted.principal().name(),
-            "re-authentication can't change the principal " + login.get().principal());
+    switch (result) {
+      case Refused _ -> phase = Phase.FAILED;
+      case Accepted accepted -> {
+        Principal user = accepted.principal().withoutGroups();
+        if (login.isPresent() && !login.get().principal().withoutGroups().equals(user)) {
+          phase = Phase.FAILED;
+          return Refused.because(
+              accepted.principal().name(),
+              "re-authentication can't change the principal " + login.get().principal());
+        }
+        phase = Phase.LOGGED_IN;
+        login = Optional.of(accepted);
+        loggedInMs = nowMs;
+        lifetimeMs = lifetimeOf(accepted, timestampMs);
       }
-      phase = Phase.LOGGED_IN;
-      login = Optional.of(accepted);
-      loggedInMs = nowMs;
-      lifetimeMs = lifetimeOf(accepted, timestampMs);
+      case Challenge _ -> {}
     }
     return result;
   }

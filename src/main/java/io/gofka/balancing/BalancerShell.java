@@ -75,16 +75,17 @@ final class BalancerShell {
     if (isClosed) {
       return;
     }
-    if (action instanceof Balancer.ReadDisks) {
-      brokers.read().onComplete(read -> decide(Optional.of(read)), this::onFailure);
-    } else if (action instanceof Balancer.Send send) {
-      Principal principal = Principal.ofBalancer(broker.brokerId());
-      ForwardingVerticle.ask(
-              broker.bus(),
-              new CommandRequest<>(Commands.BALANCE_STEP, send.step(), principal, TIMEOUT_MS))
-          .onComplete(done -> onCarriedOut(send.step(), image), this::onFailure);
-    } else {
-      nextRound();
+    switch (action) {
+      case Balancer.ReadDisks _ ->
+          brokers.read().onComplete(read -> decide(Optional.of(read)), this::onFailure);
+      case Balancer.Send(BalanceStepCommand step) -> {
+        Principal principal = Principal.ofBalancer(broker.brokerId());
+        ForwardingVerticle.ask(
+                broker.bus(),
+                new CommandRequest<>(Commands.BALANCE_STEP, step, principal, TIMEOUT_MS))
+            .onComplete(done -> onCarriedOut(step, image), this::onFailure);
+      }
+      case Balancer.Wait _ -> nextRound();
     }
   }
 

@@ -56,16 +56,18 @@ public final class FaultVerticle extends BusVerticle {
   }
 
   private Future<List<RunningFault>> onCommand(FaultCommand command) {
-    if (command instanceof FaultCommand.Begin begin) {
-      try {
-        faults.begin(begin.fault(), Clock.SYSTEM.nowMs(), Clock.SYSTEM.timestampMs());
-      } catch (IllegalArgumentException refused) {
-        return refuse(refused.getMessage());
+    switch (command) {
+      case FaultCommand.Begin begin -> {
+        try {
+          faults.begin(begin.fault(), Clock.SYSTEM.nowMs(), Clock.SYSTEM.timestampMs());
+        } catch (IllegalArgumentException refused) {
+          return refuse(refused.getMessage());
+        }
+        LOG.warn("Broken on purpose: {}", describe(begin.fault()));
+        apply();
       }
-      LOG.warn("Broken on purpose: {}", describe(begin.fault()));
-      apply();
-    } else if (command instanceof FaultCommand.End end) {
-      onEnded(faults.end(end.id()));
+      case FaultCommand.End(Optional<String> id) -> onEnded(faults.end(id));
+      case FaultCommand.Look _ -> {}
     }
     return Future.succeededFuture(faults.running());
   }

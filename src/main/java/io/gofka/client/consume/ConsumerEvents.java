@@ -1,7 +1,9 @@
 package io.gofka.client.consume;
 
 import io.gofka.client.ConsumerEvent;
+import io.gofka.client.ConsumerEvent.Assigned;
 import io.gofka.client.ConsumerEvent.Failed;
+import io.gofka.client.ConsumerEvent.Revoked;
 import io.gofka.client.ConsumerEvent.Stuck;
 import io.gofka.client.NotAcknowledged;
 import io.gofka.client.connection.ClientLoop;
@@ -111,14 +113,12 @@ final class ConsumerEvents {
   }
 
   private void log(ConsumerEvent event) {
-    if (event instanceof Failed failed
-        && failed.attempt() == 1
-        && !(failed.cause() instanceof NotAcknowledged)) {
-      LOG.warn("{}: {}", name, event, failed.cause());
-    } else if (event instanceof Failed || event instanceof Stuck) {
-      LOG.warn("{}: {}", name, event);
-    } else {
-      LOG.info("{}: {}", name, event);
+    switch (event) {
+      case Failed failed
+          when failed.attempt() == 1 && !(failed.cause() instanceof NotAcknowledged) ->
+          LOG.warn("{}: {}", name, event, failed.cause());
+      case Failed _, Stuck _ -> LOG.warn("{}: {}", name, event);
+      case Assigned _, Revoked _ -> LOG.info("{}: {}", name, event);
     }
   }
 }

@@ -263,27 +263,27 @@ final class QueueShell implements Shell, QueueClient.Listener {
   }
 
   private void perform(QueueEffect effect) {
-    if (effect instanceof ShareRequest request) {
-      client
-          .send(request)
-          .onSuccess(answer -> then(() -> core.onAnswer(request, answer, nowMs())))
-          .onFailure(cause -> then(() -> core.onFailure(request, cause, nowMs())));
-    } else if (effect instanceof QueueTask task) {
-      (task.kind() == HandlerTask.Kind.DEAD_LETTER ? deadLetters : handlers).begin(task);
-    } else if (effect instanceof HandlerFailed failed) {
-      events.tell(failed.failure(), plan.policy());
-      if (failed.failure().next() == NextStep.STOP) {
-        onFailed(failed.failure().cause());
+    switch (effect) {
+      case ShareRequest request ->
+          client
+              .send(request)
+              .onSuccess(answer -> then(() -> core.onAnswer(request, answer, nowMs())))
+              .onFailure(cause -> then(() -> core.onFailure(request, cause, nowMs())));
+      case QueueTask task ->
+          (task.kind() == HandlerTask.Kind.DEAD_LETTER ? deadLetters : handlers).begin(task);
+      case HandlerFailed failed -> {
+        events.tell(failed.failure(), plan.policy());
+        if (failed.failure().next() == NextStep.STOP) {
+          onFailed(failed.failure().cause());
+        }
       }
-    } else if (effect instanceof AckFailed failed) {
-      events.tell(
-          new Failed(
-              ConsumerShell.publicName(failed.partition().topicPartition()),
-              failed.offsets().get(0),
-              failed.deliveryCount(),
-              new NotAcknowledged(failed.offsets(), failed.cause().getMessage())));
-    } else {
-      throw new IllegalStateException("nobody carries out " + effect);
+      case AckFailed failed ->
+          events.tell(
+              new Failed(
+                  ConsumerShell.publicName(failed.partition().topicPartition()),
+                  failed.offsets().get(0),
+                  failed.deliveryCount(),
+                  new NotAcknowledged(failed.offsets(), failed.cause().getMessage())));
     }
   }
 

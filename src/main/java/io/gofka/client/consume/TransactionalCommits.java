@@ -10,6 +10,7 @@ import io.gofka.client.consume.order.CycleEffect.Begin;
 import io.gofka.client.consume.order.CycleEffect.Commit;
 import io.gofka.client.consume.order.CycleEffect.Dispatch;
 import io.gofka.client.consume.order.CycleEffect.Rewind;
+import io.gofka.client.consume.order.CycleEffect.Settled;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask;
 import io.gofka.client.consume.order.PartitionStay;
@@ -220,20 +221,17 @@ final class TransactionalCommits implements Committing {
     if (isStopped) {
       return;
     }
-    if (effect instanceof Begin) {
-      begin();
-    } else if (effect instanceof Dispatch) {
-      dispatch.run();
-    } else if (effect instanceof Commit commit) {
-      commit(commit.offsets());
-    } else if (effect instanceof Abort abort) {
-      transaction.abort(new CancellationException(abort.reason()));
-    } else if (effect instanceof Rewind rewind) {
-      rewind.offsets().forEach(positions::begin);
-    } else {
-      Promise<Void> over = settled;
-      settled = Promise.promise();
-      over.complete();
+    switch (effect) {
+      case Begin _ -> begin();
+      case Dispatch _ -> dispatch.run();
+      case Commit commit -> commit(commit.offsets());
+      case Abort(String reason) -> transaction.abort(new CancellationException(reason));
+      case Rewind(Map<PartitionStay, Long> offsets) -> offsets.forEach(positions::begin);
+      case Settled _ -> {
+        Promise<Void> over = settled;
+        settled = Promise.promise();
+        over.complete();
+      }
     }
   }
 

@@ -316,19 +316,17 @@ public final class Fetcher {
       }
       FetchEvent event = outcome.event();
       TopicPartition partition = event.partition();
-      if (event instanceof FetchEvent.Records) {
-        listener.onRecords(partition);
-      } else if (event instanceof FetchEvent.Passed) {
-        listener.onPassed(partition);
-      } else if (event instanceof FetchEvent.OutOfRange out) {
-        listener.onOutOfRange(partition, out.offset());
-      } else if (event instanceof FetchEvent.Truncated truncated) {
-        listener.onTruncated(partition, truncated.offset(), truncated.endOffset());
-      } else if (event instanceof FetchEvent.Failed failed) {
-        listener.onFailure(partition, failed.cause());
-      } else {
-        onMoved((FetchEvent.Moved) event);
-        listener.onRetry(partition);
+      switch (event) {
+        case FetchEvent.Records _ -> listener.onRecords(partition);
+        case FetchEvent.Passed _ -> listener.onPassed(partition);
+        case FetchEvent.OutOfRange out -> listener.onOutOfRange(partition, out.offset());
+        case FetchEvent.Truncated truncated ->
+            listener.onTruncated(partition, truncated.offset(), truncated.endOffset());
+        case FetchEvent.Failed failed -> listener.onFailure(partition, failed.cause());
+        case FetchEvent.Moved moved -> {
+          onMoved(moved);
+          listener.onRetry(partition);
+        }
       }
     }
   }

@@ -82,20 +82,14 @@ public final class OffsetLookup {
    */
   public Future<Map<TopicPartition, Long>> find(
       Collection<TopicPartition> partitions, Place place) {
-    if (place instanceof Place.Earliest) {
-      return earliest(partitions);
-    }
-    if (place instanceof Place.Latest) {
-      return latest(partitions);
-    }
-    if (place instanceof Place.At at) {
-      return at(partitions, at.time().toEpochMilli(), OffsetQuery::run);
-    }
-    if (place instanceof Place.Ago ago) {
-      return at(
-          partitions, Clock.SYSTEM.timestampMs() - ago.duration().toMillis(), OffsetQuery::run);
-    }
-    return nearest(partitions, ((Place.AtOffset) place).offset());
+    return switch (place) {
+      case Place.Earliest _ -> earliest(partitions);
+      case Place.Latest _ -> latest(partitions);
+      case Place.At at -> at(partitions, at.time().toEpochMilli(), OffsetQuery::run);
+      case Place.Ago ago ->
+          at(partitions, Clock.SYSTEM.timestampMs() - ago.duration().toMillis(), OffsetQuery::run);
+      case Place.AtOffset(long offset) -> nearest(partitions, offset);
+    };
   }
 
   /**

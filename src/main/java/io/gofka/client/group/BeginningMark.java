@@ -20,9 +20,11 @@ final class BeginningMark {
   /** Each partition of this subscription that was there before the group has got an offset. */
   static String begun(Subscription subscription) {
     String text =
-        subscription instanceof Subscription.ToPattern pattern
-            ? pattern.names().flags() + " " + pattern.except().orElse("") + " " + pattern.names()
-            : String.join(" ", new TreeSet<>(((Subscription.ByName) subscription).topics()));
+        switch (subscription) {
+          case Subscription.ToPattern pattern ->
+              pattern.names().flags() + " " + pattern.except().orElse("") + " " + pattern.names();
+          case Subscription.ByName named -> String.join(" ", new TreeSet<>(named.topics()));
+        };
     CRC32 checksum = new CRC32();
     checksum.update(text.getBytes(StandardCharsets.UTF_8));
     return BEGUN + HexFormat.of().toHexDigits((int) checksum.getValue());

@@ -403,45 +403,36 @@ public final class GroupMember {
   }
 
   private void perform(MemberEffect effect) {
-    if (effect instanceof EpochHeartbeat heartbeat) {
-      tell(heartbeat.turn(), sendUnlessClassic(heartbeat));
-    } else if (effect instanceof ReleaseInstanceId release) {
-      tell(release.turn(), epochCalls.release(epochCore, release));
-    } else if (effect instanceof Join join) {
-      tell(join.turn(), joinWithAssignorOfGroup(join));
-    } else if (effect instanceof Sync sync) {
-      calls.sync(sync).onSuccess(this::perform);
-    } else if (effect instanceof Heartbeat heartbeat) {
-      calls.heartbeat(heartbeat).onSuccess(this::perform);
-    } else if (effect instanceof Plan plan) {
-      MemberCore asking = classicCore;
-      calls
-          .told(
-              plan.turn(),
-              own.map(assignor -> leader.plan(plan, assignor))
-                  .orElseGet(() -> leader.plan(plan))
-                  .map(planned -> asking.onPlanned(plan.turn(), planned, nowMs())))
-          .onSuccess(this::perform);
-    } else if (effect instanceof ForgetCoordinator) {
-      coordinator.forget();
-    } else if (effect instanceof Compare compare) {
-      if (membership.instanceId().isPresent()) { // Others get no assignment without a rebalance.
-        topics.compare(compare.topics());
+    switch (effect) {
+      case EpochHeartbeat heartbeat -> tell(heartbeat.turn(), sendUnlessClassic(heartbeat));
+      case ReleaseInstanceId release ->
+          tell(release.turn(), epochCalls.release(epochCore, release));
+      case Join join -> tell(join.turn(), joinWithAssignorOfGroup(join));
+      case Sync sync -> calls.sync(sync).onSuccess(this::perform);
+      case Heartbeat heartbeat -> calls.heartbeat(heartbeat).onSuccess(this::perform);
+      case Plan plan -> {
+        MemberCore asking = classicCore;
+        calls
+            .told(
+                plan.turn(),
+                own.map(assignor -> leader.plan(plan, assignor))
+                    .orElseGet(() -> leader.plan(plan))
+                    .map(planned -> asking.onPlanned(plan.turn(), planned, nowMs())))
+            .onSuccess(this::perform);
       }
-    } else if (effect instanceof Begin begin) {
-      begin(begin, false);
-    } else if (effect instanceof Start start) {
-      start(start);
-    } else if (effect instanceof Tell tell) {
-      own.orElseThrow().onShare(new Share(ownership.running(), tell.userData().duplicate()));
-    } else if (effect instanceof Stop stop) {
-      stop(stop);
-    } else if (effect instanceof Lose lose) {
-      lose(lose.partitions(), lose.reason());
-    } else if (effect instanceof Fail fail) {
-      changeProtocolOrFail(fail.cause());
-    } else {
-      throw new IllegalStateException("nobody carries out " + effect);
+      case ForgetCoordinator _ -> coordinator.forget();
+      case Compare compare -> {
+        if (membership.instanceId().isPresent()) { // Others get no assignment without a rebalance.
+          topics.compare(compare.topics());
+        }
+      }
+      case Begin begin -> begin(begin, false);
+      case Start start -> start(start);
+      case Tell tell ->
+          own.orElseThrow().onShare(new Share(ownership.running(), tell.userData().duplicate()));
+      case Stop stop -> stop(stop);
+      case Lose lose -> lose(lose.partitions(), lose.reason());
+      case Fail(ApiException cause) -> changeProtocolOrFail(cause);
     }
   }
 

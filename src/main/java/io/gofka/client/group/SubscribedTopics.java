@@ -95,13 +95,10 @@ public final class SubscribedTopics {
   }
 
   private boolean isSubscribed(TopicLayout topic) {
-    return subscription instanceof Subscription.ByName named
-        ? named.topics().contains(topic.name())
-        : matches(topic);
-  }
-
-  private boolean matches(TopicLayout topic) {
-    return !topic.internal() && ((Subscription.ToPattern) subscription).matches(topic.name());
+    return switch (subscription) {
+      case Subscription.ByName named -> named.topics().contains(topic.name());
+      case Subscription.ToPattern pattern -> !topic.internal() && pattern.matches(topic.name());
+    };
   }
 
   /** Whether this topic is one of those that the member consumes, and exists. */
@@ -152,8 +149,9 @@ public final class SubscribedTopics {
 
   @Override
   public String toString() {
-    return subscription instanceof Subscription.ByName named
-        ? "topic " + Names.some(named.topics())
-        : "topics that match " + ((Subscription.ToPattern) subscription).names();
+    return switch (subscription) {
+      case Subscription.ByName named -> "topic " + Names.some(named.topics());
+      case Subscription.ToPattern pattern -> "topics that match " + pattern.names();
+    };
   }
 }

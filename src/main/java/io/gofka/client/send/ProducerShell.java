@@ -352,16 +352,13 @@ final class ProducerShell {
   }
 
   private void performUnlessSend(Effect effect) {
-    if (effect instanceof Stored stored) {
-      onStored(stored);
-    } else if (effect instanceof Failed failed) {
-      onFailed(failed.records(), failed.cause());
-    } else if (effect instanceof AddPartitions add) {
-      onNewPartitions.accept(add.partitions());
-    } else if (effect instanceof LookUp lookUp) {
-      questions.lookUp(lookUp);
-    } else if (effect instanceof AskProducerId) {
-      questions.askProducerId();
+    switch (effect) {
+      case Stored stored -> onStored(stored);
+      case Failed failed -> onFailed(failed.records(), failed.cause());
+      case AddPartitions(Set<TopicPartition> partitions) -> onNewPartitions.accept(partitions);
+      case LookUp lookUp -> questions.lookUp(lookUp);
+      case AskProducerId _ -> questions.askProducerId();
+      case Send _ -> {} // Sent before the other effects.
     }
   }
 

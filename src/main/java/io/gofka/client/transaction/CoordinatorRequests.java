@@ -85,18 +85,17 @@ final class CoordinatorRequests {
   }
 
   private Future<Answer> attempt(Request request, Optional<ConsumedOffsets> offsets) {
-    if (request instanceof Init init) {
-      return VersionLookup.ask(cluster).compose(version -> init(init.current(), version));
-    } else if (request instanceof AddPartitions add) {
-      return addPartitions(add.identity(), add.partitions());
-    } else if (request instanceof AddOffsets add) {
-      return addOffsets(add.identity(), offsets.orElseThrow().group());
-    } else if (request instanceof CommitOffsets commit) {
-      return commitOffsets(commit.identity(), offsets.orElseThrow());
-    } else if (request instanceof End end) {
-      return end(end.identity(), end.commit());
-    }
-    throw new IllegalStateException("nobody sends " + request);
+    return switch (request) {
+      case Init init ->
+          VersionLookup.ask(cluster).compose(version -> init(init.current(), version));
+      case AddPartitions(ProducerIdentity identity, Set<TopicPartition> partitions) ->
+          addPartitions(identity, partitions);
+      case AddOffsets(ProducerIdentity identity) ->
+          addOffsets(identity, offsets.orElseThrow().group());
+      case CommitOffsets(ProducerIdentity identity) ->
+          commitOffsets(identity, offsets.orElseThrow());
+      case End end -> end(end.identity(), end.commit());
+    };
   }
 
   private Future<Answer> init(Optional<ProducerIdentity> current, TransactionVersion protocol) {

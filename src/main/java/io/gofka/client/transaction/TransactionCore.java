@@ -292,15 +292,17 @@ final class TransactionCore {
   private void onAdded(Request request, Answer answer, long nowMs) {
     if (!answer.isDone()) {
       discard(failures.refused(answer), nowMs);
-    } else if (request instanceof AddPartitions add) {
-      pauses.reset();
-      routinePauses.reset();
-      toAdd.removeAll(add.partitions());
-      effects.add(new Added(add.partitions()));
-    } else if (request instanceof AddOffsets) {
-      become(State.COMMITTING_OFFSETS);
     } else {
-      becomeCommitting(nowMs);
+      switch (request) {
+        case AddPartitions add -> {
+          pauses.reset();
+          routinePauses.reset();
+          toAdd.removeAll(add.partitions());
+          effects.add(new Added(add.partitions()));
+        }
+        case AddOffsets _ -> become(State.COMMITTING_OFFSETS);
+        case Init _, CommitOffsets _, End _ -> becomeCommitting(nowMs);
+      }
     }
   }
 

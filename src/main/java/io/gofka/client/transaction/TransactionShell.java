@@ -8,6 +8,7 @@ import io.gofka.client.send.TransactionalProducer;
 import io.gofka.client.transaction.TransactionEffect.Added;
 import io.gofka.client.transaction.TransactionEffect.Ask;
 import io.gofka.client.transaction.TransactionEffect.Begun;
+import io.gofka.client.transaction.TransactionEffect.Discard;
 import io.gofka.client.transaction.TransactionEffect.Ended;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
@@ -150,28 +151,26 @@ public final class TransactionShell {
   }
 
   private void perform(TransactionEffect effect) {
-    if (effect instanceof Ask ask) {
-      requests
-          .send(ask.request(), offsets)
-          .onSuccess(
-              answer -> {
-                core.onAnswer(answer, nowMs());
-                work();
-              });
-    } else if (effect instanceof Begun begun) {
-      current.begun.complete(producer.begin(begun.identity()));
-    } else if (effect instanceof Added added) {
-      producer.onAdded(added.partitions());
-    } else if (effect instanceof Ended ended) {
-      onEnded(ended.failure());
-    } else {
-      producer
-          .discard()
-          .onSuccess(
-              quiet -> {
-                core.onDiscarded();
-                work();
-              });
+    switch (effect) {
+      case Ask ask ->
+          requests
+              .send(ask.request(), offsets)
+              .onSuccess(
+                  answer -> {
+                    core.onAnswer(answer, nowMs());
+                    work();
+                  });
+      case Begun begun -> current.begun.complete(producer.begin(begun.identity()));
+      case Added(Set<TopicPartition> partitions) -> producer.onAdded(partitions);
+      case Ended(Optional<Throwable> failure) -> onEnded(failure);
+      case Discard _ ->
+          producer
+              .discard()
+              .onSuccess(
+                  quiet -> {
+                    core.onDiscarded();
+                    work();
+                  });
     }
   }
 

@@ -148,22 +148,26 @@ public final class RemovalRun {
     brokerRan |= plan.cordonsBroker();
     cordoned |= brokerRan || (result instanceof Steps.Taken done && done.withCordon());
     boolean progress;
-    if (result instanceof Moved drain) {
-      moved += drain.partitions();
-      if (drain.cancelled()) {
-        stopped = true;
+    switch (result) {
+      case Moved drain -> {
+        moved += drain.partitions();
+        if (drain.cancelled()) {
+          stopped = true;
+        }
+        progress = drain.partitions() > 0;
+        if (progress) {
+          taken.add(step);
+        }
+        obstacles = List.of(replicasLeft(plan, drain.unmoved()));
       }
-      progress = drain.partitions() > 0;
-      if (progress) {
-        taken.add(step);
+      case Steps.Unsafe unsafe -> {
+        progress = false;
+        obstacles = List.of(unsafe.refusal());
       }
-      obstacles = List.of(replicasLeft(plan, drain.unmoved()));
-    } else if (result instanceof Steps.Unsafe unsafe) {
-      progress = false;
-      obstacles = List.of(unsafe.refusal());
-    } else {
-      progress = (result instanceof Steps.Taken && taken.add(step)) || step == Step.AWAIT_MOVES;
-      obstacles = List.of(noEffect(plan));
+      case Steps.Taken _, Steps.Needless _, Steps.Unsupported _ -> {
+        progress = (result instanceof Steps.Taken && taken.add(step)) || step == Step.AWAIT_MOVES;
+        obstacles = List.of(noEffect(plan));
+      }
     }
     if (progress) {
       idlePlans = 0;

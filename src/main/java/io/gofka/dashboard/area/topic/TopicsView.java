@@ -55,18 +55,21 @@ final class TopicsView implements View {
     JsonArray names = new JsonArray();
     JsonObject rows = new JsonObject();
     for (ListEntry entry : order.onPage(matching)) {
-      if (entry instanceof ListEntry.Application application) {
-        names.add(application.key());
-        rows.put(application.key(), application.shown());
-      } else if (entry instanceof ListEntry.Topic topic) {
-        TopicRow row = topic.row();
-        JsonObject shown = row.withoutUnknown(row(row, reports));
-        if (protection.covers(row.name())) {
-          shown.put("protected", true);
+      switch (entry) {
+        case ListEntry.Application application -> {
+          names.add(application.key());
+          rows.put(application.key(), application.shown());
         }
-        topic.application().ifPresent(name -> shown.put("below", name));
-        names.add(row.name());
-        rows.put(row.name(), shown);
+        case ListEntry.Topic topic -> {
+          TopicRow row = topic.row();
+          JsonObject shown = row.withoutUnknown(row(row, reports));
+          if (protection.covers(row.name())) {
+            shown.put("protected", true);
+          }
+          topic.application().ifPresent(name -> shown.put("below", name));
+          names.add(row.name());
+          rows.put(row.name(), shown);
+        }
       }
     }
     int pages = TopicOrder.pages(matching.size());

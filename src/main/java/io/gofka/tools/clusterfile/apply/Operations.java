@@ -92,16 +92,55 @@ final class Operations {
         to++;
       }
       List<Change> batch = changes.subList(from, to);
-      switch (first.kind()) {
-        case ACLS -> acls(batch);
-        case USER_GROUPS -> userGroups(batch);
-        case SCHEMAS -> schemas(first.name(), first.operation());
-        case CONNECTORS -> connector(first);
-        case TOPICS, GROUPS -> topicOrGroup(first);
-        case USERS, QUOTAS -> userOrQuota(first.name(), first.operation());
-      }
+      perform(batch);
       batch.forEach(onDone);
       from = to;
+    }
+  }
+
+  /** Only ACLs and user groups have several changes in a batch. */
+  private void perform(List<Change> batch) {
+    Change change = batch.getFirst();
+    String name = change.name();
+    switch (change.operation()) {
+      case Operation.CreateTopic create -> await(tools.topics().create(create.topic()));
+      case Operation.AddPartitions(int count) -> await(tools.admin().ensurePartitions(name, count));
+      case Operation.AlterSettings alter ->
+          await(tools.settings().alter(resource(change), alter.set(), alter.removed()));
+      case Operation.DeleteTopic(UUID id) ->
+          tolerate(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, () -> deleteTopic(name, id));
+      case Operation.SetPassword(User user) ->
+          await(
+              tools
+                  .users()
+                  .setPassword(name, passwords.get(name), user.iterations(), user.mechanisms()));
+      case Operation.RemovePasswords remove -> {
+        for (Scram mechanism : remove.mechanisms()) {
+          tolerate(
+              ErrorCode.RESOURCE_NOT_FOUND, () -> await(tools.users().remove(name, mechanism)));
+        }
+      }
+      case Operation.RemoveUser _ -> tolerate(ErrorCode.RESOURCE_NOT_FOUND, () -> removeUser(name));
+      case Operation.AddMembers _, Operation.RemoveMembers _ -> userGroups(batch);
+      case Operation.CreateAcl _, Operation.DeleteAcl _ -> acls(batch);
+      case Operation.AlterQuota quota -> alterQuota(quota);
+      case Operation.SetConfig config -> setConfig(config);
+      case Operation.SetMode mode -> setMode(mode.subject(), mode.mode());
+      case Operation.RegisterSchema register ->
+          await(
+              registry
+                  .get()
+                  .register(
+                      name,
+                      register.version().schema(),
+                      false,
+                      OptionalInt.empty(),
+                      OptionalInt.empty()));
+      case Operation.ImportSchema imported -> importSchema(name, imported);
+      case Operation.DeleteVersion(int number) ->
+          await(orEmpty(registry.get().deleteVersion(name, number, false)));
+      case Operation.DeleteSubject _ -> await(orEmpty(registry.get().deleteSubject(name, false)));
+      case Operation.PutConnector _, Operation.DeleteConnector _ -> connector(change);
     }
   }
 
@@ -175,20 +214,6 @@ final class Operations {
     }
   }
 
-  private void topicOrGroup(Change change) {
-    Operation operation = change.operation();
-    if (operation instanceof Operation.CreateTopic create) {
-      await(tools.topics().create(create.topic()));
-    } else if (operation instanceof Operation.AddPartitions add) {
-      await(tools.admin().ensurePartitions(change.name(), add.count()));
-    } else if (operation instanceof Operation.AlterSettings alter) {
-      await(tools.settings().alter(resource(change), alter.set(), alter.removed()));
-    } else {
-      UUID id = ((Operation.DeleteTopic) operation).id();
-      tolerate(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, () -> deleteTopic(change.name(), id));
-    }
-  }
-
   /** The deletion is by id, so it is planned first, and then the id is compared. */
   private void deleteTopic(String name, UUID id) {
     Plan deletion = await(tools.admin().planDeleteTopic(name));
@@ -198,27 +223,12 @@ final class Operations {
     }
   }
 
-  private void userOrQuota(String name, Operation operation) {
-    if (operation instanceof Operation.SetPassword set) {
-      User user = set.user();
-      await(
-          tools
-              .users()
-              .setPassword(name, passwords.get(name), user.iterations(), user.mechanisms()));
-    } else if (operation instanceof Operation.RemoveUser) {
-      tolerate(ErrorCode.RESOURCE_NOT_FOUND, () -> removeUser(name));
-    } else if (operation instanceof Operation.RemovePasswords remove) {
-      for (Scram mechanism : remove.mechanisms()) {
-        tolerate(ErrorCode.RESOURCE_NOT_FOUND, () -> await(tools.users().remove(name, mechanism)));
-      }
-    } else {
-      var quota = (Operation.AlterQuota) operation;
-      if (!quota.set().limits().isEmpty()) {
-        await(tools.quotas().set(quota.set()));
-      }
-      if (!quota.removed().isEmpty()) {
-        await(tools.quotas().remove(quota.set().entity(), quota.removed()));
-      }
+  private void alterQuota(Operation.AlterQuota quota) {
+    if (!quota.set().limits().isEmpty()) {
+      await(tools.quotas().set(quota.set()));
+    }
+    if (!quota.removed().isEmpty()) {
+      await(tools.quotas().remove(quota.set().entity(), quota.removed()));
     }
   }
 
@@ -238,31 +248,13 @@ final class Operations {
     }
   }
 
-  private void schemas(String subject, Operation operation) {
+  private void setConfig(Operation.SetConfig config) {
     Registry schemas = registry.get();
-    if (operation instanceof Operation.SetConfig config) {
-      if (config.replaces()) {
-        await(orEmpty(schemas.deleteConfig(config.subject())));
-      }
-      if (!config.settings().isEmpty()) {
-        await(schemas.setConfig(config.subject(), RegistrySettings.config(config.settings())));
-      }
-    } else if (operation instanceof Operation.SetMode mode) {
-      setMode(mode.subject(), mode.mode());
-    } else if (operation instanceof Operation.RegisterSchema register) {
-      await(
-          schemas.register(
-              subject,
-              register.version().schema(),
-              false,
-              OptionalInt.empty(),
-              OptionalInt.empty()));
-    } else if (operation instanceof Operation.ImportSchema imported) {
-      importSchema(subject, imported);
-    } else if (operation instanceof Operation.DeleteVersion version) {
-      await(orEmpty(schemas.deleteVersion(subject, version.number(), false)));
-    } else {
-      await(orEmpty(schemas.deleteSubject(subject, false)));
+    if (config.replaces()) {
+      await(orEmpty(schemas.deleteConfig(config.subject())));
+    }
+    if (!config.settings().isEmpty()) {
+      await(schemas.setConfig(config.subject(), RegistrySettings.config(config.settings())));
     }
   }
 

@@ -63,37 +63,49 @@ final class PlanChecks {
 
   void check(Change change) {
     Operation operation = change.operation();
-    if (operation instanceof Operation.CreateTopic create) {
-      ask(create.declared(), "", () -> await(tools.topicChecks().validateCreation(create.topic())));
-    } else if (operation instanceof Operation.AddPartitions add) {
-      ask(change, () -> checkPartitions(change.name(), add.count()));
-    } else if (operation instanceof Operation.AlterSettings alter) {
-      ask(
-          alter.declared(),
-          "",
-          () ->
-              await(
-                  tools
-                      .settings()
-                      .validate(Operations.resource(change), alter.set(), alter.removed())));
-    } else if (operation instanceof Operation.DeleteTopic) {
-      ask(change, () -> checkProtection(change));
-    } else if (operation instanceof Operation.AlterQuota alter && !alter.set().limits().isEmpty()) {
-      ask(
-          alter.declared(),
-          change.resource() + ": ",
-          () -> await(tools.quotas().validate(alter.set())));
-    } else if (operation instanceof Operation.SetPassword set) {
-      readSecret(change, "the password", set.user().passwordReference())
-          .ifPresent(password -> passwords.put(change.name(), password));
-    } else if (operation instanceof Operation.PutConnector put) {
-      ask(change, () -> checkConnector(change, put));
-    } else if (operation instanceof Operation.SetConfig config) {
-      schemas().onConfigured(config.subject());
-    } else if (operation instanceof Operation.RegisterSchema register) {
-      ask(change, () -> schemas().check(change.name(), register));
-    } else if (operation instanceof Operation.ImportSchema imported) {
-      ask(change, () -> schemas().check(change.name(), imported));
+    switch (operation) {
+      case Operation.CreateTopic create ->
+          ask(
+              create.declared(),
+              "",
+              () -> await(tools.topicChecks().validateCreation(create.topic())));
+      case Operation.AddPartitions(int count) ->
+          ask(change, () -> checkPartitions(change.name(), count));
+      case Operation.AlterSettings alter ->
+          ask(
+              alter.declared(),
+              "",
+              () ->
+                  await(
+                      tools
+                          .settings()
+                          .validate(Operations.resource(change), alter.set(), alter.removed())));
+      case Operation.DeleteTopic _ -> ask(change, () -> checkProtection(change));
+      case Operation.AlterQuota alter when !alter.set().limits().isEmpty() ->
+          ask(
+              alter.declared(),
+              change.resource() + ": ",
+              () -> await(tools.quotas().validate(alter.set())));
+      case Operation.SetPassword set ->
+          readSecret(change, "the password", set.user().passwordReference())
+              .ifPresent(password -> passwords.put(change.name(), password));
+      case Operation.PutConnector put -> ask(change, () -> checkConnector(change, put));
+      case Operation.SetConfig config -> schemas().onConfigured(config.subject());
+      case Operation.RegisterSchema register ->
+          ask(change, () -> schemas().check(change.name(), register));
+      case Operation.ImportSchema imported ->
+          ask(change, () -> schemas().check(change.name(), imported));
+      case Operation.AlterQuota _,
+          Operation.RemovePasswords _,
+          Operation.RemoveUser _,
+          Operation.AddMembers _,
+          Operation.RemoveMembers _,
+          Operation.CreateAcl _,
+          Operation.DeleteAcl _,
+          Operation.SetMode _,
+          Operation.DeleteVersion _,
+          Operation.DeleteSubject _,
+          Operation.DeleteConnector _ -> {}
     }
   }
 

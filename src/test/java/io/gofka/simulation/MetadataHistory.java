@@ -75,41 +75,47 @@ final class MetadataHistory {
   }
 
   private void onRecord(long index, MetadataRecord record) {
-    if (record instanceof TopicRecord created) {
-      if (states(created.name()).get(last(created.name())).id().isPresent()) {
-        throw new Violation("one topic of a name", created + " at " + index);
+    switch (record) {
+      case TopicRecord created -> {
+        if (states(created.name()).get(last(created.name())).id().isPresent()) {
+          throw new Violation("one topic of a name", created + " at " + index);
+        }
+        if (names.putIfAbsent(created.topicId(), created.name()) != null) {
+          throw new Violation("topic ids are given once", created + " at " + index);
+        }
+        states(created.name()).add(new TopicState(index, Optional.of(created.topicId()), 0));
       }
-      if (names.putIfAbsent(created.topicId(), created.name()) != null) {
-        throw new Violation("topic ids are given once", created + " at " + index);
+      case PartitionRecord created -> {
+        String name = names.get(created.topicId());
+        TopicState now = name == null ? null : states(name).get(last(name));
+        if (now == null
+            || !now.id().equals(Optional.of(created.topicId()))
+            || now.partitions() != created.partition()) {
+          throw new Violation("partitions in order", created + " at " + index + ": " + now);
+        }
+        states(name).add(new TopicState(index, now.id(), now.partitions() + 1));
       }
-      states(created.name()).add(new TopicState(index, Optional.of(created.topicId()), 0));
-    } else if (record instanceof PartitionRecord created) {
-      String name = names.get(created.topicId());
-      TopicState now = name == null ? null : states(name).get(last(name));
-      if (now == null
-          || !now.id().equals(Optional.of(created.topicId()))
-          || now.partitions() != created.partition()) {
-        throw new Violation("partitions in order", created + " at " + index + ": " + now);
+      case TopicRemovalRecord removed -> {
+        String name = names.get(removed.topicId());
+        if (name == null || removedAt.putIfAbsent(removed.topicId(), index) != null) {
+          throw new Violation("a topic is removed once", removed + " at " + index);
+        }
+        states(name).add(new TopicState(index, Optional.empty(), 0));
       }
-      states(name).add(new TopicState(index, now.id(), now.partitions() + 1));
-    } else if (record instanceof TopicRemovalRecord removed) {
-      String name = names.get(removed.topicId());
-      if (name == null || removedAt.putIfAbsent(removed.topicId(), index) != null) {
-        throw new Violation("a topic is removed once", removed + " at " + index);
+      case ConfigRecord set when set.value() != null -> onMark(index, set);
+      case ProducerIdsRecord allocated -> {
+        if (allocated.nextProducerId() <= nextProducerId) {
+          throw new Violation("producer ids are given once", allocated + " at " + index);
+        }
+        nextProducerId = allocated.nextProducerId();
       }
-      states(name).add(new TopicState(index, Optional.empty(), 0));
-    } else if (record instanceof ConfigRecord set && set.value() != null) {
-      onMark(index, set);
-    } else if (record instanceof ProducerIdsRecord allocated) {
-      if (allocated.nextProducerId() <= nextProducerId) {
-        throw new Violation("producer ids are given once", allocated + " at " + index);
+      case NodeIdRecord assigned -> {
+        boolean taken = nodeIds.containsValue(assigned.numericId());
+        if (taken || nodeIds.putIfAbsent(assigned.nodeId(), assigned.numericId()) != null) {
+          throw new Violation("a numeric id is given once", assigned + " at " + index);
+        }
       }
-      nextProducerId = allocated.nextProducerId();
-    } else if (record instanceof NodeIdRecord assigned) {
-      boolean taken = nodeIds.containsValue(assigned.numericId());
-      if (taken || nodeIds.putIfAbsent(assigned.nodeId(), assigned.numericId()) != null) {
-        throw new Violation("a numeric id is given once", assigned + " at " + index);
-      }
+      default -> {}
     }
   }
 

@@ -388,34 +388,38 @@ final class SimulatedNode extends SimulatedProcess {
   }
 
   private void check(RaftEffect effect) {
-    if (effect instanceof RaftEffect.Send send) {
-      checkSend(send);
-    } else if (effect instanceof RaftEffect.Persist persist) {
-      persist(persist);
-    } else if (effect instanceof RaftEffect.Deliver deliver) {
-      List<LogEntry> committed = deliver.committed();
-      cluster.invariants().onCommitted(this, committed.get(committed.size() - 1).index());
-      committed.forEach(this::apply);
-      application.onCommitted(committed);
-    } else if (effect instanceof RaftEffect.DeliverSnapshot delivered) {
-      trace("is given the snapshot %s", delivered.snapshot().meta());
-      cluster.invariants().onSnapshotDelivered(this, delivered.snapshot());
-      applied = delivered.snapshot().meta().index();
-
-    } else if (effect instanceof RaftEffect.LeadershipChanged changed) {
-      onLeadershipChanged(changed);
-    } else if (effect instanceof RaftEffect.ReadReady ready) {
-      trace("answers %s", ready);
-      cluster.invariants().onReadReady(this, reading.remove(ready.id()));
-      application.onReadReady(ready);
-    } else if (effect instanceof RaftEffect.ReadFailed readFailed) {
-      reading.remove(readFailed.id());
-      application.onReadFailed(readFailed.id());
-    } else if (effect instanceof RaftEffect.DropPrefix drop) {
-      dropPrefix(drop.beforeIndex());
-    } else if (effect instanceof RaftEffect.VotersChanged changed) {
-      trace("sees voters %s", changed.voters());
-      configurationInQuestion = true;
+    switch (effect) {
+      case RaftEffect.Send send -> checkSend(send);
+      case RaftEffect.Persist persist -> persist(persist);
+      case RaftEffect.Deliver deliver -> {
+        List<LogEntry> committed = deliver.committed();
+        cluster.invariants().onCommitted(this, committed.get(committed.size() - 1).index());
+        committed.forEach(this::apply);
+        application.onCommitted(committed);
+      }
+      case RaftEffect.DeliverSnapshot delivered -> {
+        trace("is given the snapshot %s", delivered.snapshot().meta());
+        cluster.invariants().onSnapshotDelivered(this, delivered.snapshot());
+        applied = delivered.snapshot().meta().index();
+      }
+      case RaftEffect.LeadershipChanged changed -> onLeadershipChanged(changed);
+      case RaftEffect.ReadReady ready -> {
+        trace("answers %s", ready);
+        cluster.invariants().onReadReady(this, reading.remove(ready.id()));
+        application.onReadReady(ready);
+      }
+      case RaftEffect.ReadFailed readFailed -> {
+        reading.remove(readFailed.id());
+        application.onReadFailed(readFailed.id());
+      }
+      case RaftEffect.DropPrefix drop -> dropPrefix(drop.beforeIndex());
+      case RaftEffect.VotersChanged changed -> {
+        trace("sees voters %s", changed.voters());
+        configurationInQuestion = true;
+      }
+      case RaftEffect.AddressLearnt _,
+          RaftEffect.VoterChangeDone _,
+          RaftEffect.VoterChangeFailed _ -> {}
     }
   }
 
@@ -426,23 +430,27 @@ final class SimulatedNode extends SimulatedProcess {
     }
     Invariants invariants = cluster.invariants();
     long term = message.term();
-    if (message instanceof RaftMessage.AppendRequest append) {
-      invariants.onActsAsLeader(this, term);
-      invariants.onCommitted(this, append.commitIndex());
-    } else if (message instanceof RaftMessage.SnapshotChunk
-        || message instanceof RaftMessage.TransferNow) {
-      invariants.onActsAsLeader(this, term);
-    } else if (message instanceof RaftMessage.VoteReply reply) {
-      invariants.onVote(this, send.toNodeId(), reply);
-    } else if (message instanceof RaftMessage.AppendAccepted reply) {
-      invariants.onAccepted(this, reply);
-    } else if (message instanceof RaftMessage.SnapshotReply reply) {
-      long size =
-          receiving
-              .filter(meta -> meta.index() == reply.snapshotIndex())
-              .map(SnapshotMeta::sizeBytes)
-              .orElse(-1L);
-      invariants.onSnapshotReply(this, reply, size);
+    switch (message) {
+      case RaftMessage.AppendRequest append -> {
+        invariants.onActsAsLeader(this, term);
+        invariants.onCommitted(this, append.commitIndex());
+      }
+      case RaftMessage.SnapshotChunk _, RaftMessage.TransferNow _ ->
+          invariants.onActsAsLeader(this, term);
+      case RaftMessage.VoteReply reply -> invariants.onVote(this, send.toNodeId(), reply);
+      case RaftMessage.AppendAccepted reply -> invariants.onAccepted(this, reply);
+      case RaftMessage.SnapshotReply reply -> {
+        long size =
+            receiving
+                .filter(meta -> meta.index() == reply.snapshotIndex())
+                .map(SnapshotMeta::sizeBytes)
+                .orElse(-1L);
+        invariants.onSnapshotReply(this, reply, size);
+      }
+      case RaftMessage.VoteRequest _,
+          RaftMessage.AppendRejected _,
+          RaftMessage.FollowRequest _,
+          RaftMessage.LeaderHint _ -> {}
     }
   }
 

@@ -2,8 +2,11 @@ package io.gofka.client.group;
 
 import io.gofka.client.connection.RetryBackoff;
 import io.gofka.client.group.ConsumerProtocol.Subscribed;
+import io.gofka.client.group.MemberEffect.Begin;
+import io.gofka.client.group.MemberEffect.Compare;
 import io.gofka.client.group.MemberEffect.EpochHeartbeat;
 import io.gofka.client.group.MemberEffect.Fail;
+import io.gofka.client.group.MemberEffect.ForgetCoordinator;
 import io.gofka.client.group.MemberEffect.Heartbeat;
 import io.gofka.client.group.MemberEffect.Identity;
 import io.gofka.client.group.MemberEffect.Join;
@@ -13,6 +16,7 @@ import io.gofka.client.group.MemberEffect.ReleaseInstanceId;
 import io.gofka.client.group.MemberEffect.Start;
 import io.gofka.client.group.MemberEffect.Stop;
 import io.gofka.client.group.MemberEffect.Sync;
+import io.gofka.client.group.MemberEffect.Tell;
 import io.gofka.client.group.assign.Assignor;
 import io.gofka.client.group.assign.Subscriber;
 import io.gofka.client.value.Place;
@@ -165,50 +169,59 @@ final class ClientProcess implements GroupWorld.GroupProcess {
   }
 
   private void perform(MemberEffect effect) {
-    if (effect instanceof EpochHeartbeat beat) {
-      ask(beat.turn(), epochRequests.heartbeat(beat), answer -> onHeartbeat(beat, answer), false);
-    } else if (effect instanceof ReleaseInstanceId release) {
-      var describe = new DescribeConsumerGroups(List.of(GroupWorld.GROUP));
-      ask(release.turn(), describe, answer -> release(release, answer), false);
-    } else if (effect instanceof Join join) {
-      ask(join.turn(), joinRequest(join), answer -> onJoined(join.turn(), answer), true);
-    } else if (effect instanceof Plan plan) {
-      Map<String, Integer> topics = Map.of(GroupWorld.TOPIC, world.partitions);
-      after(
-          world.random.nextInt(50),
-          () ->
-              perform(
-                  classic()
-                      .onPlanned(
-                          plan.turn(),
-                          Sharing.share(plan, topics, Set.of(), any -> false),
-                          world.nowMs())));
-    } else if (effect instanceof Sync sync) {
-      ask(sync.turn(), syncRequest(sync), answer -> onSynced(sync.turn(), answer), true);
-    } else if (effect instanceof Heartbeat heartbeat) {
-      Identity identity = heartbeat.identity();
-      ask(
-          heartbeat.turn(),
-          new io.gofka.coordinator.group.message.Heartbeat(
-              GroupWorld.GROUP, identity.generationId(), identity.memberId(), instanceId),
-          answer ->
-              perform(
-                  answer == ErrorCode.NONE
-                      ? classic().onHeartbeat(heartbeat.turn(), world.nowMs())
-                      : core.onRefused(heartbeat.turn(), (ErrorCode) answer, world.nowMs())),
-          false);
-    } else if (effect instanceof Start start) {
-      find(start);
-    } else if (effect instanceof Stop stop) {
-      stop(stop);
-    } else if (effect instanceof Lose lose) {
-      owned.removeAll(lose.partitions());
-      commits.drop(lose.partitions(), world.nowMs());
-    } else if (effect instanceof Fail fail) {
-      // A late copy of an earlier join can take the place of a static member.
-      world.check(
-          fail.cause().errorCode() == ErrorCode.FENCED_INSTANCE_ID, fail.cause().getMessage());
-      crash();
+    switch (effect) {
+      case EpochHeartbeat beat ->
+          ask(
+              beat.turn(),
+              epochRequests.heartbeat(beat),
+              answer -> onHeartbeat(beat, answer),
+              false);
+      case ReleaseInstanceId release -> {
+        var describe = new DescribeConsumerGroups(List.of(GroupWorld.GROUP));
+        ask(release.turn(), describe, answer -> release(release, answer), false);
+      }
+      case Join join ->
+          ask(join.turn(), joinRequest(join), answer -> onJoined(join.turn(), answer), true);
+      case Plan plan -> {
+        Map<String, Integer> topics = Map.of(GroupWorld.TOPIC, world.partitions);
+        after(
+            world.random.nextInt(50),
+            () ->
+                perform(
+                    classic()
+                        .onPlanned(
+                            plan.turn(),
+                            Sharing.share(plan, topics, Set.of(), any -> false),
+                            world.nowMs())));
+      }
+      case Sync sync ->
+          ask(sync.turn(), syncRequest(sync), answer -> onSynced(sync.turn(), answer), true);
+      case Heartbeat heartbeat -> {
+        Identity identity = heartbeat.identity();
+        ask(
+            heartbeat.turn(),
+            new io.gofka.coordinator.group.message.Heartbeat(
+                GroupWorld.GROUP, identity.generationId(), identity.memberId(), instanceId),
+            answer ->
+                perform(
+                    answer == ErrorCode.NONE
+                        ? classic().onHeartbeat(heartbeat.turn(), world.nowMs())
+                        : core.onRefused(heartbeat.turn(), (ErrorCode) answer, world.nowMs())),
+            false);
+      }
+      case Start start -> find(start);
+      case Stop stop -> stop(stop);
+      case Lose lose -> {
+        owned.removeAll(lose.partitions());
+        commits.drop(lose.partitions(), world.nowMs());
+      }
+      case Fail fail -> {
+        // A late copy of an earlier join can take the place of a static member.
+        world.check(
+            fail.cause().errorCode() == ErrorCode.FENCED_INSTANCE_ID, fail.cause().getMessage());
+        crash();
+      }
+      case ForgetCoordinator _, Begin _, Compare _, Tell _ -> {}
     }
   }
 

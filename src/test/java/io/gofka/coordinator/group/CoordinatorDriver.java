@@ -29,6 +29,8 @@ import io.gofka.coordinator.runtime.Effect.Append;
 import io.gofka.coordinator.runtime.Effect.AppendInTransaction;
 import io.gofka.coordinator.runtime.Effect.AppendMarker;
 import io.gofka.coordinator.runtime.Effect.Ask;
+import io.gofka.coordinator.runtime.Effect.AskBroker;
+import io.gofka.coordinator.runtime.Effect.Reload;
 import io.gofka.coordinator.runtime.Effect.Report;
 import io.gofka.coordinator.runtime.Effect.Write;
 import io.gofka.coordinator.runtime.Moment;
@@ -599,18 +601,18 @@ public final class CoordinatorDriver {
 
   private void perform(List<Effect<GroupRecord>> effects) {
     for (Effect<GroupRecord> effect : effects) {
-      if (effect instanceof Answer<GroupRecord> answer) {
-        if (answers.putIfAbsent(answer.requestId(), answer.reply()) != null) {
-          throw new IllegalStateException("request " + answer.requestId() + " answered twice");
+      switch (effect) {
+        case Answer<GroupRecord> answer -> {
+          if (answers.putIfAbsent(answer.requestId(), answer.reply()) != null) {
+            throw new IllegalStateException("request " + answer.requestId() + " answered twice");
+          }
         }
-      } else if (effect instanceof Effect.Refusal<GroupRecord> refusal) {
-        answers.put(refusal.requestId(), refusal.reason());
-      } else if (effect instanceof Write<GroupRecord> write) {
-        inFlight.add(write);
-      } else if (effect instanceof Ask<GroupRecord, ?, ?> ask) {
-        questions.add(ask);
-      } else if (effect instanceof Report<GroupRecord> report) {
-        reports.add(report.line());
+        case Effect.Refusal<GroupRecord> refusal ->
+            answers.put(refusal.requestId(), refusal.reason());
+        case Write<GroupRecord> write -> inFlight.add(write);
+        case Ask<GroupRecord, ?, ?> ask -> questions.add(ask);
+        case Report<GroupRecord> report -> reports.add(report.line());
+        case AskBroker<GroupRecord, ?, ?> _, Reload<GroupRecord> _ -> {}
       }
     }
     if (!holding) {

@@ -133,20 +133,15 @@ public final class CoordinatorModel {
       io.gofka.coordinator.runtime.Step<GroupRecord> step,
       long id,
       Object request) {
-    if (request instanceof JoinGroup join) {
-      groups.classic().join(step, id, join);
-    } else if (request instanceof SyncGroup sync) {
-      groups.classic().sync(step, id, sync);
-    } else if (request instanceof Heartbeat heartbeat) {
-      groups.classic().heartbeat(step, id, heartbeat);
-    } else if (request instanceof LeaveGroup leave) {
-      groups.classic().leave(step, id, leave);
-    } else if (request instanceof ConsumerHeartbeat heartbeat) {
-      groups.consumers().heartbeat(step, id, heartbeat);
-    } else if (request instanceof DescribeConsumerGroups describe) {
-      groups.consumers().describe(step, id, describe.groupIds().get(0));
-    } else {
-      groups.commitOffsets(step, id, (CommitOffsets) request);
+    switch (request) {
+      case JoinGroup join -> groups.classic().join(step, id, join);
+      case SyncGroup sync -> groups.classic().sync(step, id, sync);
+      case Heartbeat heartbeat -> groups.classic().heartbeat(step, id, heartbeat);
+      case LeaveGroup leave -> groups.classic().leave(step, id, leave);
+      case ConsumerHeartbeat heartbeat -> groups.consumers().heartbeat(step, id, heartbeat);
+      case DescribeConsumerGroups describe ->
+          groups.consumers().describe(step, id, describe.groupIds().get(0));
+      default -> groups.commitOffsets(step, id, (CommitOffsets) request);
     }
   }
 

@@ -122,24 +122,24 @@ final class TierModel {
 
     /** What the step changes in the bucket or at the controller. */
     void apply(TierStep step) {
-      if (step instanceof PutPiece put) {
-        assertEquals(
-            put.fromOffset(), put.previous().map(Piece::endOffset).orElse(put.fromOffset()));
-        int size = scan(put).meta().chunks().get(0).sizeBytes();
-        put(put.key(), ByteBuffer.allocate(size).putLong(put.fromOffset()).array());
-      } else if (step instanceof PutMeta put) {
-        put(put.key(), put.meta().encode(put.key()));
-      } else if (step instanceof PutManifest put) {
-        put(put.key(), put.manifest().encode(put.key()));
-      } else if (step instanceof TierStep.Report report) {
-        borrowedFolders = report.borrowedFolders();
-      } else if (step instanceof RaiseStart raise && itsEpoch == epoch) {
-        pointer = pointer.withStartAtLeast(raise.startOffset());
-      } else if (step instanceof Commit commit
-          && itsEpoch == epoch
-          && commit.pointer().generation() == pointer.generation() + 1) {
-        assertTrue(commit.pointer().endOffset() >= pointer.endOffset());
-        pointer = commit.pointer().withStartAtLeast(pointer.startOffset());
+      switch (step) {
+        case PutPiece put -> {
+          assertEquals(
+              put.fromOffset(), put.previous().map(Piece::endOffset).orElse(put.fromOffset()));
+          int size = scan(put).meta().chunks().get(0).sizeBytes();
+          put(put.key(), ByteBuffer.allocate(size).putLong(put.fromOffset()).array());
+        }
+        case PutMeta put -> put(put.key(), put.meta().encode(put.key()));
+        case PutManifest put -> put(put.key(), put.manifest().encode(put.key()));
+        case TierStep.Report report -> borrowedFolders = report.borrowedFolders();
+        case RaiseStart raise when itsEpoch == epoch ->
+            pointer = pointer.withStartAtLeast(raise.startOffset());
+        case Commit commit
+            when itsEpoch == epoch && commit.pointer().generation() == pointer.generation() + 1 -> {
+          assertTrue(commit.pointer().endOffset() >= pointer.endOffset());
+          pointer = commit.pointer().withStartAtLeast(pointer.startOffset());
+        }
+        case RaiseStart _, Commit _, Load _, TierStep.Check _, TierStep.FindPieces _ -> {}
       }
     }
 

@@ -332,18 +332,20 @@ public final class ReplicationWorld implements WorldNetwork.Ends {
 
   private void perform(WorldBroker broker, List<LeaderReplica.Effect> effects) {
     for (LeaderReplica.Effect effect : effects) {
-      if (effect instanceof LeaderReplica.HighWatermarkAdvanced advanced) {
-        broker.log.onCommitted(advanced.highWatermark());
-        committed.onCommitted(broker);
-      } else if (effect instanceof LeaderReplica.Send send) {
-        broker.send(send.followerId(), send.message());
-      } else if (effect instanceof LeaderReplica.SessionBegun begun) {
-        broker.feeds.put(begun.followerId(), new Feed(begun.session(), begun.fromOffset()));
-        push(broker);
-      } else if (effect instanceof LeaderReplica.SessionEnded ended) {
-        broker.feeds.remove(ended.followerId());
-      } else if (effect instanceof LeaderReplica.IsrProposed proposed) {
-        propose(broker, broker.leader.orElseThrow(), proposed.change());
+      switch (effect) {
+        case LeaderReplica.HighWatermarkAdvanced advanced -> {
+          broker.log.onCommitted(advanced.highWatermark());
+          committed.onCommitted(broker);
+        }
+        case LeaderReplica.Send send -> broker.send(send.followerId(), send.message());
+        case LeaderReplica.SessionBegun begun -> {
+          broker.feeds.put(begun.followerId(), new Feed(begun.session(), begun.fromOffset()));
+          push(broker);
+        }
+        case LeaderReplica.SessionEnded ended -> broker.feeds.remove(ended.followerId());
+        case LeaderReplica.IsrProposed proposed ->
+            propose(broker, broker.leader.orElseThrow(), proposed.change());
+        case LeaderReplica.IsrChanged _ -> {}
       }
     }
   }

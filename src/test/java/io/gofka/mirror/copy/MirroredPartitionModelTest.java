@@ -177,37 +177,43 @@ class MirroredPartitionModelTest {
     }
 
     private Optional<Runnable> succeed(CopyStep step) {
-      if (step instanceof FindLeader) {
-        var leader = source.leader();
-        return Optional.of(
-            fails()
-                ? () -> partition.onTopicMissing(nowMs)
-                : () -> partition.onLeader(leader, nowMs));
-      } else if (step instanceof Fetch fetch) {
-        return fetch(fetch);
-      } else if (step instanceof FindRange) {
-        long earliest = source.logStartOffset();
-        return source
-            .latest()
-            .filter(latest -> !isRecreated())
-            .map(latest -> () -> partition.onRange(earliest, latest, nowMs));
-      } else if (step instanceof FindEnd) {
-        return Optional.of(
-            () -> partition.onLocalLog(start, start, end, last().map(BatchHeader::of)));
-      } else if (step instanceof Align align) {
-        var compared = last().filter(batch -> align.comparedOffset().isPresent());
-        return compared.isPresent() == align.comparedOffset().isPresent()
-            ? Optional.of(() -> partition.onAligned(Alignment.of(align, compared), nowMs))
-            : Optional.empty();
-      } else if (step instanceof Stop stop) {
-        stop(stop.reason());
-        return Optional.of(partition::onDone);
-      } else if (step instanceof ReportUnsure) {
-        assertTrue(isCompacted, "only compaction makes a topic unsure");
-        return Optional.of(partition::onDone);
-      }
-      boolean isWhole = step instanceof Append append ? append(append) : move((MoveStart) step);
-      return isWhole ? Optional.of(partition::onDone) : Optional.empty();
+      return switch (step) {
+        case FindLeader _ -> {
+          var leader = source.leader();
+          yield Optional.of(
+              fails()
+                  ? () -> partition.onTopicMissing(nowMs)
+                  : () -> partition.onLeader(leader, nowMs));
+        }
+        case Fetch fetch -> fetch(fetch);
+        case FindRange _ -> {
+          long earliest = source.logStartOffset();
+          yield source
+              .latest()
+              .filter(latest -> !isRecreated())
+              .map(latest -> () -> partition.onRange(earliest, latest, nowMs));
+        }
+        case FindEnd _ ->
+            Optional.of(() -> partition.onLocalLog(start, start, end, last().map(BatchHeader::of)));
+        case Align align -> {
+          var compared = last().filter(batch -> align.comparedOffset().isPresent());
+          yield compared.isPresent() == align.comparedOffset().isPresent()
+              ? Optional.of(() -> partition.onAligned(Alignment.of(align, compared), nowMs))
+              : Optional.empty();
+        }
+        case Stop stop -> {
+          stop(stop.reason());
+          yield Optional.of(partition::onDone);
+        }
+        case ReportUnsure _ -> {
+          assertTrue(isCompacted, "only compaction makes a topic unsure");
+          yield Optional.of(partition::onDone);
+        }
+        case Append append -> append(append) ? Optional.of(partition::onDone) : Optional.empty();
+        case MoveStart move -> move(move) ? Optional.of(partition::onDone) : Optional.empty();
+        case CopyStep.End _, CopyStep.ReportEnd _ ->
+            throw new AssertionError("nobody promotes: " + step);
+      };
     }
 
     private Optional<Runnable> fetch(Fetch fetch) {

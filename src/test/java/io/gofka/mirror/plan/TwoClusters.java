@@ -240,33 +240,44 @@ final class TwoClusters {
     if (version != mirror().version() && !(step instanceof Step.ChangeAcls)) {
       return;
     }
-    if (step instanceof Step.CreateTopic it && image.topic(it.topic()).isEmpty()) {
-      UUID id = createHere(it.topic(), it.partitions());
-      apply(
-          ToRecord.mirroredTopic(
-              MirroredTopicImage.copying(id, MIRROR, it.sourceTopicId(), timestampMs)));
-      set(it.topic(), it.settings());
-    } else if (step instanceof Step.AddPartitions it && isCopying(it.topicId())) {
-      grow(it.topicId(), it.partitions());
-    } else if (step instanceof Step.SetSettings it && isCopying(it.topicId())) {
-      set(it.topic(), it.set());
-      it.removed().forEach(name -> setHere(it.topic(), name, Optional.empty()));
-    } else if (step instanceof Step.StopTopic it && isCopying(it.topicId())) {
-      change(
-          it.topic(),
-          old ->
-              old.state(State.STOPPED.code())
-                  .reason(StopReason.DELETED.code())
-                  .detail(it.detail()));
-    } else if (step instanceof Step.SetCompleteAt it && isCopying(it.topicId())) {
-      change(it.topic(), old -> old.completeAtMs(it.completeAtMs()));
-    } else if (step instanceof Step.MarkUnsure it && isCopying(it.topicId())) {
-      change(it.topic(), old -> old.unsure(true));
-    } else if (step instanceof Step.CommitOffsets it) {
-      commit(it);
-    } else if (step instanceof Step.ChangeAcls it) {
-      it.created().forEach(acl -> apply(ToRecord.acl(AclImage.of(acl))));
-      it.deleted().forEach(acl -> apply(new AclRemovalRecord().id(AclImage.of(acl).id())));
+    switch (step) {
+      case Step.CreateTopic it when image.topic(it.topic()).isEmpty() -> {
+        UUID id = createHere(it.topic(), it.partitions());
+        apply(
+            ToRecord.mirroredTopic(
+                MirroredTopicImage.copying(id, MIRROR, it.sourceTopicId(), timestampMs)));
+        set(it.topic(), it.settings());
+      }
+      case Step.AddPartitions it when isCopying(it.topicId()) ->
+          grow(it.topicId(), it.partitions());
+      case Step.SetSettings it when isCopying(it.topicId()) -> {
+        set(it.topic(), it.set());
+        it.removed().forEach(name -> setHere(it.topic(), name, Optional.empty()));
+      }
+      case Step.StopTopic it when isCopying(it.topicId()) ->
+          change(
+              it.topic(),
+              old ->
+                  old.state(State.STOPPED.code())
+                      .reason(StopReason.DELETED.code())
+                      .detail(it.detail()));
+      case Step.SetCompleteAt it when isCopying(it.topicId()) ->
+          change(it.topic(), old -> old.completeAtMs(it.completeAtMs()));
+      case Step.MarkUnsure it when isCopying(it.topicId()) ->
+          change(it.topic(), old -> old.unsure(true));
+      case Step.CommitOffsets it -> commit(it);
+      case Step.ChangeAcls it -> {
+        it.created().forEach(acl -> apply(ToRecord.acl(AclImage.of(acl))));
+        it.deleted().forEach(acl -> apply(new AclRemovalRecord().id(AclImage.of(acl).id())));
+      }
+      case Step.CreateTopic _,
+          Step.AddPartitions _,
+          Step.SetSettings _,
+          Step.StopTopic _,
+          Step.SetCompleteAt _,
+          Step.MarkUnsure _,
+          Step.SetStartOffsets _,
+          Step.SetGroupSetting _ -> {}
     }
   }
 

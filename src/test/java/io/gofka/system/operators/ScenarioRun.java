@@ -102,81 +102,51 @@ final class ScenarioRun {
 
   /** Returns false if the step is skipped. */
   private boolean perform(Step step) throws Exception {
-    if (step instanceof Step.OnTopic it) {
-      return deployment.topics.containsKey(it.topic())
-          && perform(step, deployment.topics.get(it.topic()));
-    } else if (step instanceof Step.Create it) {
-      return topics.create(it);
-    } else if (step instanceof Step.ConfigureBrokers it) {
-      return topics.configureBrokers(it.settings());
-    } else if (step instanceof Step.EndTransaction it) {
-      return writes.endTransaction(it.commit());
-    } else if (step instanceof Step.Restart it) {
-      return nodes.restart(it.ending()) && checkAll();
-    } else if (step instanceof Step.Balance) {
-      return nodes.balance();
-    } else if (step instanceof Step.SnapshotDisks) {
-      return disks.snapshot();
-    } else if (step instanceof Step.ExportMetadata) {
-      return recoveries.export();
-    } else if (step instanceof Step.Recover it) {
-      return recover(it.ending());
-    } else if (step instanceof Step.AwaitDeletions) {
-      return restores.awaitDeletions();
-    } else if (step instanceof Step.RestoreDeleted it) {
-      return restores.restoreDeleted(it.as());
-    } else if (step instanceof Step.RestoreInNewCluster) {
-      return restoreInNewCluster();
-    } else if (step instanceof Step.CopyDisks) {
-      return copies.copyDisks();
-    } else if (step instanceof Step.UseCopy it) {
-      return useCopy(it);
-    } else if (step instanceof Step.RestoreBackup) {
-      return restoreBackup();
-    } else if (step instanceof Step.RunBackup it) {
-      return backups.run(it);
-    } else if (step instanceof Step.Claim) {
-      return copies.claim();
-    } else if (step instanceof Step.StartMirror) {
-      return mirrors.start();
-    } else if (step instanceof Step.MirrorOutage it) {
-      return mirrors.outage(it.ending());
-    } else if (step instanceof Step.Promote it) {
-      return mirrors.promote(it.force());
-    }
-    throw new IllegalArgumentException("nobody carries out " + step);
+    return switch (step) {
+      case Step.OnTopic it ->
+          deployment.topics.containsKey(it.topic())
+              && perform(it, deployment.topics.get(it.topic()));
+      case Step.Create it -> topics.create(it);
+      case Step.ConfigureBrokers it -> topics.configureBrokers(it.settings());
+      case Step.EndTransaction it -> writes.endTransaction(it.commit());
+      case Step.Restart it -> nodes.restart(it.ending()) && checkAll();
+      case Step.Balance _ -> nodes.balance();
+      case Step.SnapshotDisks _ -> disks.snapshot();
+      case Step.ExportMetadata _ -> recoveries.export();
+      case Step.Recover it -> recover(it.ending());
+      case Step.AwaitDeletions _ -> restores.awaitDeletions();
+      case Step.RestoreDeleted it -> restores.restoreDeleted(it.as());
+      case Step.RestoreInNewCluster _ -> restoreInNewCluster();
+      case Step.CopyDisks _ -> copies.copyDisks();
+      case Step.UseCopy it -> useCopy(it);
+      case Step.RestoreBackup _ -> restoreBackup();
+      case Step.RunBackup it -> backups.run(it);
+      case Step.Claim _ -> copies.claim();
+      case Step.StartMirror _ -> mirrors.start();
+      case Step.MirrorOutage it -> mirrors.outage(it.ending());
+      case Step.Promote it -> mirrors.promote(it.force());
+    };
   }
 
-  private boolean perform(Step step, TopicModel topic) throws Exception {
-    if (step instanceof Step.Write it) {
-      writes.write(deployment.home(topic.name), topic, it);
-      return true;
-    } else if (step instanceof Step.Configure it) {
-      return topics.configure(topic, it.settings());
-    } else if (step instanceof Step.AddPartition) {
-      return topics.addPartition(topic);
-    } else if (step instanceof Step.DeleteRecords it) {
-      return topics.deleteRecords(topic, it.percent());
-    } else if (step instanceof Step.Delete) {
-      return topics.delete(topic);
-    } else if (step instanceof Step.Read) {
-      return topics.read(topic);
-    } else if (step instanceof Step.Settle) {
-      return topics.settle(topic);
-    } else if (step instanceof Step.Failover it) {
-      return nodes.failover(topic, it);
-    } else if (step instanceof Step.Reassign it) {
-      return nodes.reassign(topic, it);
-    } else if (step instanceof Step.DamageDisk it) {
-      return disks.damage(topic, it) && checkAll();
-    } else if (step instanceof Step.BucketOutage) {
-      return bucket.outage(topic);
-    } else if (step instanceof Step.LoseObjects it) {
-      return bucket.loseObjects(topic, it);
-    } else if (step instanceof Step.Verify) {
-      return bucket.verify(topic);
-    }
-    throw new IllegalArgumentException("nobody carries out " + step);
+  private boolean perform(Step.OnTopic step, TopicModel topic) throws Exception {
+    return switch (step) {
+      case Step.Write it -> {
+        writes.write(deployment.home(topic.name), topic, it);
+        yield true;
+      }
+      case Step.Configure it -> topics.configure(topic, it.settings());
+      case Step.AddPartition _ -> topics.addPartition(topic);
+      case Step.DeleteRecords it -> topics.deleteRecords(topic, it.percent());
+      case Step.Delete _ -> topics.delete(topic);
+      case Step.Read _ -> topics.read(topic);
+      case Step.Settle _ -> topics.settle(topic);
+      case Step.Failover it -> nodes.failover(topic, it);
+      case Step.Reassign it -> nodes.reassign(topic, it);
+      case Step.DamageDisk it -> disks.damage(topic, it) && checkAll();
+      case Step.BucketOutage _ -> bucket.outage(topic);
+      case Step.LoseObjects it -> bucket.loseObjects(topic, it);
+      case Step.Verify _ -> bucket.verify(topic);
+    };
   }
 
   private boolean restoreInNewCluster() throws Exception {

@@ -14,7 +14,7 @@ sealed interface Step {
   String DEFAULT = "default";
 
   /** A step that is skipped unless its topic exists. */
-  interface OnTopic {
+  sealed interface OnTopic {
     String topic();
   }
 

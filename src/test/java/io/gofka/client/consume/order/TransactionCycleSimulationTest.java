@@ -10,6 +10,7 @@ import io.gofka.client.consume.order.CycleEffect.Begin;
 import io.gofka.client.consume.order.CycleEffect.Commit;
 import io.gofka.client.consume.order.CycleEffect.Dispatch;
 import io.gofka.client.consume.order.CycleEffect.Rewind;
+import io.gofka.client.consume.order.CycleEffect.Settled;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules.Lists;
 import io.gofka.client.consume.order.HandlingRules.Order;
@@ -224,18 +225,19 @@ class TransactionCycleSimulationTest {
     private void work() {
       for (CycleEffect effect : cycle.next(nowMs)) {
         Transaction own = transaction;
-        if (effect instanceof Begin) {
-          transaction = new Transaction();
-          after(random.nextInt(5), cycle::onBegun);
-        } else if (effect instanceof Dispatch) {
-          after(0, this::dispatch);
-        } else if (effect instanceof Commit commit) {
-          after(random.nextInt(10), () -> commit(own, commit.offsets()));
-        } else if (effect instanceof Abort) {
-          own.isOver = true;
-          after(random.nextInt(10), () -> cycle.onAborted(nowMs));
-        } else if (effect instanceof Rewind rewind) {
-          rewind.offsets().forEach(this::begin);
+        switch (effect) {
+          case Begin _ -> {
+            transaction = new Transaction();
+            after(random.nextInt(5), cycle::onBegun);
+          }
+          case Dispatch _ -> after(0, this::dispatch);
+          case Commit commit -> after(random.nextInt(10), () -> commit(own, commit.offsets()));
+          case Abort _ -> {
+            own.isOver = true;
+            after(random.nextInt(10), () -> cycle.onAborted(nowMs));
+          }
+          case Rewind rewind -> rewind.offsets().forEach(this::begin);
+          case Settled _ -> {}
         }
       }
       wakeAt(Math.min(cycle.nextMs(), consumption.nextMs().orElse(Long.MAX_VALUE)));

@@ -193,14 +193,13 @@ final class MetadataClients {
         Requests.grow(Requests.to(name, count)),
         response -> {
           ErrorCode error = ErrorCode.of(response.results().get(0).errorCode());
-          if (error == ErrorCode.NONE) {
-            history.grown(begun, name, count);
-          } else if (error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-            history.observed(begun, name, "isn't there", state -> state.id().isEmpty());
-          } else if (error == ErrorCode.INVALID_PARTITIONS) {
-            history.observed(begun, name, "has more", state -> state.partitions() >= count);
-          } else {
-            require(error == ErrorCode.INVALID_REPLICATION_FACTOR, begun, error);
+          switch (error) {
+            case NONE -> history.grown(begun, name, count);
+            case UNKNOWN_TOPIC_OR_PARTITION ->
+                history.observed(begun, name, "isn't there", state -> state.id().isEmpty());
+            case INVALID_PARTITIONS ->
+                history.observed(begun, name, "has more", state -> state.partitions() >= count);
+            default -> require(error == ErrorCode.INVALID_REPLICATION_FACTOR, begun, error);
           }
         });
   }

@@ -49,14 +49,13 @@ final class MirrorBus extends FarBus {
 
   private Object withShortTimeout(Object message) {
     int timeoutMs = (int) workload.sessionTimeoutMs();
-    if (message instanceof AppendMirrored append) {
-      return new AppendMirrored(append.partitions(), timeoutMs);
-    } else if (message instanceof MoveMirroredStarts move) {
-      return new MoveMirroredStarts(move.starts(), timeoutMs);
-    } else if (message instanceof EndMirroring end) {
-      return new EndMirroring(end.partitions(), timeoutMs);
-    }
-    return message instanceof CommandRequest<?, ?> command ? shortened(command) : message;
+    return switch (message) {
+      case AppendMirrored append -> new AppendMirrored(append.partitions(), timeoutMs);
+      case MoveMirroredStarts move -> new MoveMirroredStarts(move.starts(), timeoutMs);
+      case EndMirroring end -> new EndMirroring(end.partitions(), timeoutMs);
+      case CommandRequest<?, ?> command -> shortened(command);
+      default -> message;
+    };
   }
 
   private <Q, R> CommandRequest<Q, R> shortened(CommandRequest<Q, R> request) {

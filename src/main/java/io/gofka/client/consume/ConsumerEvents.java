@@ -9,7 +9,6 @@ import io.gofka.client.NotAcknowledged;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.HandlerFailure;
-import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.client.observe.Metric;
 import io.gofka.client.value.HandlerPolicy;
@@ -77,19 +76,22 @@ final class ConsumerEvents {
             failure.offset(),
             failure.attempt(),
             failure.cause()));
-    if (failure.next() == NextStep.SKIP) {
-      observer.meters().add(Metric.CONSUMER_SKIPPED, 1);
-      LOG.warn("{}: {}@{} is skipped", name, failure.partition(), failure.offset());
-    } else if (failure.next() == NextStep.DEAD_LETTER) {
-      observer.meters().add(Metric.CONSUMER_DEAD_LETTERS, 1);
-      LOG.warn(
-          "{}: {}@{} goes to {}",
-          name,
-          failure.partition(),
-          failure.offset(),
-          policy.deadLetterTopic().orElseThrow());
-    } else if (failure.next() == NextStep.TRY_AGAIN || failure.next() == NextStep.ONE_BY_ONE) {
-      observer.meters().add(Metric.CONSUMER_RETRIES, 1);
+    switch (failure.next()) {
+      case SKIP -> {
+        observer.meters().add(Metric.CONSUMER_SKIPPED, 1);
+        LOG.warn("{}: {}@{} is skipped", name, failure.partition(), failure.offset());
+      }
+      case DEAD_LETTER -> {
+        observer.meters().add(Metric.CONSUMER_DEAD_LETTERS, 1);
+        LOG.warn(
+            "{}: {}@{} goes to {}",
+            name,
+            failure.partition(),
+            failure.offset(),
+            policy.deadLetterTopic().orElseThrow());
+      }
+      case TRY_AGAIN, ONE_BY_ONE -> observer.meters().add(Metric.CONSUMER_RETRIES, 1);
+      case STOP, MOVES -> {}
     }
   }
 

@@ -128,21 +128,24 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
 
   @Override
   public void replay(GroupRecord record) {
-    if (record instanceof OffsetRecord offset) {
-      offsets.apply(offset, Retention.BEFORE_LOADING);
-    } else if (record instanceof GroupMetadataRecord group) {
-      if (group.value().isPresent()) {
-        add(classic.savedGroup(group.groupId(), group.value().get()));
-      } else if (groups.get(group.groupId()) instanceof ClassicGroup) {
-        groups.remove(group.groupId());
+    switch (record) {
+      case OffsetRecord offset -> offsets.apply(offset, Retention.BEFORE_LOADING);
+      case GroupMetadataRecord group -> {
+        if (group.value().isPresent()) {
+          add(classic.savedGroup(group.groupId(), group.value().get()));
+        } else if (groups.get(group.groupId()) instanceof ClassicGroup) {
+          groups.remove(group.groupId());
+        }
       }
-    } else if (record instanceof EpochRecord other) {
-      switch (other.type()) {
-        case CONSUMER -> consumers.replay(other);
-        case SHARE -> shares.replay(other);
-        case STREAMS -> streams.replay(other);
-        default -> throw new IllegalStateException("nobody applies " + other);
+      case EpochRecord other -> {
+        switch (other.type()) {
+          case CONSUMER -> consumers.replay(other);
+          case SHARE -> shares.replay(other);
+          case STREAMS -> streams.replay(other);
+          default -> throw new IllegalStateException("nobody applies " + other);
+        }
       }
+      default -> {}
     }
   }
 

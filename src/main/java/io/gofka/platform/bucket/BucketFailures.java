@@ -119,31 +119,35 @@ record BucketFailures(RemoteConfig config, BucketAddress address, Optional<HttpP
   BucketException of(RuntimeException failure) {
     BucketException found = notS3();
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof BucketException known) {
-        return known;
-      } else if (cause instanceof UnknownHostException && proxy.isEmpty()) {
-        return because(
-            "has a host name that isn't found",
-            "check "
-                + address.endpointSource()
-                + ", gofka.remote.region, gofka.remote.addressing and DNS");
-      } else if (cause instanceof CertificateException
-          || cause instanceof SSLPeerUnverifiedException) {
-        return because(
-            "has a certificate that is expired, for another host or from an unknown authority",
-            "use the host that it names, and give the PEM file of its CA in "
-                + RemoteConfig.TRUSTSTORE);
-      } else if (cause instanceof SSLException) {
-        found =
-            because(
-                "can't be reached with TLS",
-                proxy.isPresent()
-                    ? checkConnection()
-                    : "check the port in "
-                        + address.endpointSource()
-                        + ", and whether it needs http://");
-      } else if (cause instanceof IOException) {
-        found = because("can't be reached (" + cause.getMessage() + ")", checkConnection());
+      switch (cause) {
+        case BucketException known -> {
+          return known;
+        }
+        case UnknownHostException _ when proxy.isEmpty() -> {
+          return because(
+              "has a host name that isn't found",
+              "check "
+                  + address.endpointSource()
+                  + ", gofka.remote.region, gofka.remote.addressing and DNS");
+        }
+        case CertificateException _, SSLPeerUnverifiedException _ -> {
+          return because(
+              "has a certificate that is expired, for another host or from an unknown authority",
+              "use the host that it names, and give the PEM file of its CA in "
+                  + RemoteConfig.TRUSTSTORE);
+        }
+        case SSLException _ ->
+            found =
+                because(
+                    "can't be reached with TLS",
+                    proxy.isPresent()
+                        ? checkConnection()
+                        : "check the port in "
+                            + address.endpointSource()
+                            + ", and whether it needs http://");
+        case IOException _ ->
+            found = because("can't be reached (" + cause.getMessage() + ")", checkConnection());
+        default -> {}
       }
     }
     return found;

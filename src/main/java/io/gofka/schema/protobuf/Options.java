@@ -74,30 +74,33 @@ final class Options {
       throw new IllegalArgumentException("it is nested deeper than " + SchemaLimits.MAX_DEPTH);
     }
     Function<Object, String> inner = part -> text(part, resolve, depth + 1);
-    if (value instanceof OptionElement option) {
-      String text =
-          inner.apply(new OptionElement.OptionPrimitive(option.getKind(), option.getValue()));
-      text = option.getKind() == OptionElement.Kind.OPTION ? "{" + text + "}" : text;
-      if (option.isParenthesized()) {
-        return "[" + resolve.apply(option.getName()) + "]: " + text;
+    return switch (value) {
+      case OptionElement option -> {
+        String text =
+            inner.apply(new OptionElement.OptionPrimitive(option.getKind(), option.getValue()));
+        text = option.getKind() == OptionElement.Kind.OPTION ? "{" + text + "}" : text;
+        if (option.isParenthesized()) {
+          yield "[" + resolve.apply(option.getName()) + "]: " + text;
+        }
+        String[] path = option.getName().split("\\.", -1);
+        yield String.join(" {", path) + ": " + text + "}".repeat(path.length - 1);
       }
-      String[] path = option.getName().split("\\.", -1);
-      return String.join(" {", path) + ": " + text + "}".repeat(path.length - 1);
-    } else if (value instanceof OptionElement.OptionPrimitive primitive) {
-      return primitive.getKind() != OptionElement.Kind.STRING
-              && primitive.getValue() instanceof String word
-          ? word
-          : text(primitive.getValue(), resolve, depth);
-    } else if (value instanceof Map<?, ?> fields) {
-      return fields.entrySet().stream()
-          .map(
-              field ->
-                  key(field.getKey().toString(), resolve) + ": " + inner.apply(field.getValue()))
-          .collect(Collectors.joining(" ", "{", "}"));
-    } else if (value instanceof List<?> items) {
-      return items.stream().map(inner).collect(Collectors.joining(", ", "[", "]"));
-    }
-    return quoted(ProtoScanner.bytesOf(value.toString()));
+      case OptionElement.OptionPrimitive primitive ->
+          primitive.getKind() != OptionElement.Kind.STRING
+                  && primitive.getValue() instanceof String word
+              ? word
+              : text(primitive.getValue(), resolve, depth);
+      case Map<?, ?> fields ->
+          fields.entrySet().stream()
+              .map(
+                  field ->
+                      key(field.getKey().toString(), resolve)
+                          + ": "
+                          + inner.apply(field.getValue()))
+              .collect(Collectors.joining(" ", "{", "}"));
+      case List<?> items -> items.stream().map(inner).collect(Collectors.joining(", ", "[", "]"));
+      case null, default -> quoted(ProtoScanner.bytesOf(value.toString()));
+    };
   }
 
   private static String key(String key, Function<String, String> resolve) {

@@ -123,17 +123,21 @@ final class QueueWorld {
   }
 
   private void perform(QueueEffect effect) {
-    if (effect instanceof ShareRequest request) {
-      after(fails(100) ? SimulatedLeaders.LOCK_MS : random.nextInt(20), () -> answer(request));
-    } else if (effect instanceof QueueTask task && task.kind() == Kind.DEAD_LETTER) {
-      after(random.nextInt(50), () -> store(task));
-    } else if (effect instanceof QueueTask task) {
-      assertTrue(++running <= handlers, "too many handlers at once");
-      int spreadMs = random.nextInt(30) == 0 ? 3 * SimulatedLeaders.LOCK_MS : 20;
-      after(leastHandlerMs + random.nextInt(spreadMs), () -> finish(task));
-    } else if (effect instanceof AckFailed failed) {
-      List<Slot> log = leaders.logs.get(failed.partition());
-      failed.offsets().forEach(offset -> toldAsNotAcknowledged.add(log.get(offset.intValue())));
+    switch (effect) {
+      case ShareRequest request ->
+          after(fails(100) ? SimulatedLeaders.LOCK_MS : random.nextInt(20), () -> answer(request));
+      case QueueTask task when task.kind() == Kind.DEAD_LETTER ->
+          after(random.nextInt(50), () -> store(task));
+      case QueueTask task -> {
+        assertTrue(++running <= handlers, "too many handlers at once");
+        int spreadMs = random.nextInt(30) == 0 ? 3 * SimulatedLeaders.LOCK_MS : 20;
+        after(leastHandlerMs + random.nextInt(spreadMs), () -> finish(task));
+      }
+      case AckFailed failed -> {
+        List<Slot> log = leaders.logs.get(failed.partition());
+        failed.offsets().forEach(offset -> toldAsNotAcknowledged.add(log.get(offset.intValue())));
+      }
+      case QueueEffect.HandlerFailed _ -> {}
     }
   }
 

@@ -142,26 +142,29 @@ final class SendSimulation {
   }
 
   private void perform(Effect effect) {
-    if (effect instanceof Send send) {
-      send(send);
-    } else if (effect instanceof Stored stored) {
-      List<QueuedRecord> records = stored.batch().records();
-      for (int i = 0; i < records.size(); i++) {
-        checkUnanswered(records.get(i));
-        storedAt.put(
-            ((TestRecord) records.get(i)).id,
-            stored.baseOffset() < 0 ? FORGOTTEN : stored.baseOffset() + i);
+    switch (effect) {
+      case Send send -> send(send);
+      case Stored stored -> {
+        List<QueuedRecord> records = stored.batch().records();
+        for (int i = 0; i < records.size(); i++) {
+          checkUnanswered(records.get(i));
+          storedAt.put(
+              ((TestRecord) records.get(i)).id,
+              stored.baseOffset() < 0 ? FORGOTTEN : stored.baseOffset() + i);
+        }
       }
-    } else if (effect instanceof Failed given) {
-      for (QueuedRecord record : given.records()) {
-        checkUnanswered(record);
-        failed.put(((TestRecord) record).id, given.cause());
+      case Failed given -> {
+        for (QueuedRecord record : given.records()) {
+          checkUnanswered(record);
+          failed.put(((TestRecord) record).id, given.cause());
+        }
       }
-    } else if (effect instanceof LookUp) {
-      TopicLayout layout = layout(); // As it is now, though it arrives later.
-      at(nowMs + delay(), () -> core.onLayout(layout, nowMs));
-    } else {
-      at(nowMs + delay(), () -> core.onProducerId(++lastProducerId));
+      case LookUp _ -> {
+        TopicLayout layout = layout(); // As it is now, though it arrives later.
+        at(nowMs + delay(), () -> core.onLayout(layout, nowMs));
+      }
+      case Effect.AskProducerId _, Effect.AddPartitions _ ->
+          at(nowMs + delay(), () -> core.onProducerId(++lastProducerId));
     }
   }
 

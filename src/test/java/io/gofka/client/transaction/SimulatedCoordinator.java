@@ -44,25 +44,25 @@ final class SimulatedCoordinator {
    * @param offset what a {@link CommitOffsets} stores
    */
   Answer handle(Request request, String offset) {
-    if (request instanceof Init init) {
-      return init(init.current());
-    } else if (request instanceof End end) {
-      return end(end.identity().epoch(), end.commit());
-    } else if (request instanceof CommitOffsets commit) {
-      return write(commit.identity(), offset);
-    }
-    ProducerIdentity sender =
-        request instanceof Request.AddPartitions add
-            ? add.identity()
-            : ((Request.AddOffsets) request).identity();
-    if (version == TransactionVersion.V2) {
-      throw new AssertionError("version 2 has no " + request);
-    }
-    if (sender.epoch() != epoch) {
-      return error(ErrorCode.PRODUCER_FENCED);
-    }
-    state = State.ONGOING;
-    return Answer.DONE;
+    return switch (request) {
+      case Init init -> init(init.current());
+      case End end -> end(end.identity().epoch(), end.commit());
+      case CommitOffsets commit -> write(commit.identity(), offset);
+      case Request.AddPartitions _, Request.AddOffsets _ -> {
+        ProducerIdentity sender =
+            request instanceof Request.AddPartitions add
+                ? add.identity()
+                : ((Request.AddOffsets) request).identity();
+        if (version == TransactionVersion.V2) {
+          throw new AssertionError("version 2 has no " + request);
+        }
+        if (sender.epoch() != epoch) {
+          yield error(ErrorCode.PRODUCER_FENCED);
+        }
+        state = State.ONGOING;
+        yield Answer.DONE;
+      }
+    };
   }
 
   /** A record or an offset. The second copy of one is recognised. */

@@ -11,6 +11,7 @@ import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.client.transaction.TransactionEffect.Added;
 import io.gofka.client.transaction.TransactionEffect.Ask;
 import io.gofka.client.transaction.TransactionEffect.Begun;
+import io.gofka.client.transaction.TransactionEffect.Discard;
 import io.gofka.client.transaction.TransactionEffect.Ended;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -188,28 +189,31 @@ class TransactionSimulationTest {
 
       private void perform(TransactionEffect effect) {
         Attempt own = attempt;
-        if (effect instanceof Ask ask) {
-          send(ask.request(), own.offset);
-        } else if (effect instanceof Begun begun) {
-          identity = begun.identity();
-          own.unstored = 1 + random.nextInt(3);
-          for (int i = 0; i < own.unstored; i++) {
-            TopicPartition partition = new TopicPartition("orders", i);
-            own.values.add("record " + attempts.indexOf(own) + " in " + partition);
-            after(random.nextInt(10), () -> add(own, partition));
+        switch (effect) {
+          case Ask ask -> send(ask.request(), own.offset);
+          case Begun begun -> {
+            identity = begun.identity();
+            own.unstored = 1 + random.nextInt(3);
+            for (int i = 0; i < own.unstored; i++) {
+              TopicPartition partition = new TopicPartition("orders", i);
+              own.values.add("record " + attempts.indexOf(own) + " in " + partition);
+              after(random.nextInt(10), () -> add(own, partition));
+            }
           }
-        } else if (effect instanceof Added added) {
-          added.partitions().forEach(each -> after(random.nextInt(10), () -> write(own, each)));
-        } else if (effect instanceof Ended ended) {
-          own.isOver = true;
-          own.failure = ended.failure();
-          lastCommitMs = own.failure.isEmpty() ? nowMs : lastCommitMs;
-          if (nowMs < END_MS && !core.isFenced()) {
-            after(random.nextBoolean() ? 0 : random.nextInt(1_500), this::begin);
+          case Added added ->
+              added.partitions().forEach(each -> after(random.nextInt(10), () -> write(own, each)));
+          case Ended ended -> {
+            own.isOver = true;
+            own.failure = ended.failure();
+            lastCommitMs = own.failure.isEmpty() ? nowMs : lastCommitMs;
+            if (nowMs < END_MS && !core.isFenced()) {
+              after(random.nextBoolean() ? 0 : random.nextInt(1_500), this::begin);
+            }
           }
-        } else {
-          own.isDiscarded = true;
-          after(random.nextInt(20), () -> then(core::onDiscarded));
+          case Discard _ -> {
+            own.isDiscarded = true;
+            after(random.nextInt(20), () -> then(core::onDiscarded));
+          }
         }
       }
 

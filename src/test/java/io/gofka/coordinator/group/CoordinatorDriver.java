@@ -26,6 +26,7 @@ import io.gofka.coordinator.runtime.CoordinatorMemory;
 import io.gofka.coordinator.runtime.Effect;
 import io.gofka.coordinator.runtime.Effect.Answer;
 import io.gofka.coordinator.runtime.Effect.Append;
+import io.gofka.coordinator.runtime.Effect.AppendAt;
 import io.gofka.coordinator.runtime.Effect.AppendInTransaction;
 import io.gofka.coordinator.runtime.Effect.AppendMarker;
 import io.gofka.coordinator.runtime.Effect.Ask;
@@ -587,13 +588,15 @@ public final class CoordinatorDriver {
     CoordinatorCore<GroupRecord, GroupCoordinator> loaded = newCore();
     GroupCoordinator groups = loaded.machine();
     for (Write<GroupRecord> write : replayed) {
-      if (write instanceof Append<GroupRecord> append) {
-        append.records().forEach(groups::replay);
-      } else if (write instanceof AppendInTransaction<GroupRecord> append) {
-        long producerId = append.producer().producerId();
-        append.records().forEach(record -> groups.replayInTransaction(producerId, record));
-      } else if (write instanceof AppendMarker<GroupRecord> append) {
-        groups.replayMarker(append.marker().producerId(), append.marker().type());
+      switch (write) {
+        case Append<GroupRecord> append -> append.records().forEach(groups::replay);
+        case AppendInTransaction<GroupRecord> append -> {
+          long producerId = append.producer().producerId();
+          append.records().forEach(record -> groups.replayInTransaction(producerId, record));
+        }
+        case AppendMarker<GroupRecord> append ->
+            groups.replayMarker(append.marker().producerId(), append.marker().type());
+        case AppendAt<GroupRecord> _ -> {}
       }
     }
     return loaded;

@@ -168,12 +168,12 @@ public final class CoordinatorModel {
 
   private void perform(List<Effect<GroupRecord>> effects) {
     for (Effect<GroupRecord> effect : effects) {
-      if (effect instanceof Answer<GroupRecord> answer) {
-        answer(answer.requestId(), answer.reply());
-      } else if (effect instanceof Refusal<GroupRecord> refusal) {
-        answer(refusal.requestId(), refusal.reason().errorCode());
-      } else if (effect instanceof Append<GroupRecord> append) {
-        appends.add(append);
+      switch (effect) {
+        case Answer<GroupRecord> answer -> answer(answer.requestId(), answer.reply());
+        case Refusal<GroupRecord> refusal ->
+            answer(refusal.requestId(), refusal.reason().errorCode());
+        case Append<GroupRecord> append -> appends.add(append);
+        default -> {}
       }
     }
     appendNext();

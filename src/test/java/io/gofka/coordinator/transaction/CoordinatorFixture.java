@@ -261,14 +261,16 @@ final class CoordinatorFixture implements CoordinatorHost {
       }
     }
     for (Effect<TransactionRecord> effect : effects) {
-      if (effect instanceof Effect.Answer<TransactionRecord> answer) {
-        answers.remove(answer.requestId()).value = Optional.of(answer.reply());
-      } else if (effect instanceof Effect.Refusal<TransactionRecord> refusal) {
-        answers.remove(refusal.requestId()).value = Optional.of(refusal.reason());
-      } else if (effect instanceof Effect.Ask<TransactionRecord, ?, ?> ask) {
-        onAsk(ask);
-      } else if (effect instanceof Effect.AskBroker<TransactionRecord, ?, ?> ask) {
-        onAsk(ask);
+      switch (effect) {
+        case Effect.Answer<TransactionRecord> answer ->
+            answers.remove(answer.requestId()).value = Optional.of(answer.reply());
+        case Effect.Refusal<TransactionRecord> refusal ->
+            answers.remove(refusal.requestId()).value = Optional.of(refusal.reason());
+        case Effect.Ask<TransactionRecord, ?, ?> ask -> onAsk(ask);
+        case Effect.AskBroker<TransactionRecord, ?, ?> ask -> onAsk(ask);
+        case Effect.Write<TransactionRecord> _,
+            Effect.Reload<TransactionRecord> _,
+            Effect.Report<TransactionRecord> _ -> {}
       }
     }
     if (!holdsLog && !uncommitted.isEmpty()) {

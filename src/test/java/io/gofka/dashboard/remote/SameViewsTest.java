@@ -301,15 +301,15 @@ class SameViewsTest {
 
   /** Ages are compared in whole hours. */
   private static void flatten(String path, Object value, Map<String, Object> fields) {
-    if (value instanceof JsonObject object) {
-      object.forEach(field -> flatten(path + "/" + field.getKey(), field.getValue(), fields));
-    } else if (value instanceof JsonArray list) {
-      IntStream.range(0, list.size())
-          .forEach(index -> flatten(path + "/" + index, list.getValue(index), fields));
-    } else if (value instanceof Double seconds && path.matches(".*/(behind|seconds)")) {
-      fields.put(path, Duration.ofSeconds(seconds.longValue()).toHours());
-    } else {
-      fields.put(path, value);
+    switch (value) {
+      case JsonObject object ->
+          object.forEach(field -> flatten(path + "/" + field.getKey(), field.getValue(), fields));
+      case JsonArray list ->
+          IntStream.range(0, list.size())
+              .forEach(index -> flatten(path + "/" + index, list.getValue(index), fields));
+      case Double seconds when path.matches(".*/(behind|seconds)") ->
+          fields.put(path, Duration.ofSeconds(seconds.longValue()).toHours());
+      case null, default -> fields.put(path, value);
     }
   }
 }

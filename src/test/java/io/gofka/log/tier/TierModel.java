@@ -145,23 +145,23 @@ final class TierModel {
 
     /** The controller also says yes where it has changed nothing: only images may count. */
     void answer(TierStep step) {
-      if (step instanceof Load load) {
-        if (bucket.containsKey(load.key().toString())) {
-          core.onLoaded(manifest(load.key().toString()), nowMs);
-        } else {
-          core.onLost("The manifest is missing.", nowMs);
+      switch (step) {
+        case Load load -> {
+          if (bucket.containsKey(load.key().toString())) {
+            core.onLoaded(manifest(load.key().toString()), nowMs);
+          } else {
+            core.onLost("The manifest is missing.", nowMs);
+          }
         }
-      } else if (step instanceof TierStep.Check check) {
-        core.onChecked(ObjectCheck.compare(objects(), check), nowMs);
-      } else if (step instanceof TierStep.FindPieces find) {
-        core.onPiecesFound(
-            new PieceChain(objects(), folder)
-                .of(find.pointer(), it -> mark.equals(Optional.of(it))),
-            nowMs);
-      } else if (step instanceof PutPiece put) {
-        core.onPiecePut(scan(put), nowMs, WALL_MS + nowMs);
-      } else {
-        core.onDone(nowMs);
+        case TierStep.Check check -> core.onChecked(ObjectCheck.compare(objects(), check), nowMs);
+        case TierStep.FindPieces find ->
+            core.onPiecesFound(
+                new PieceChain(objects(), folder)
+                    .of(find.pointer(), it -> mark.equals(Optional.of(it))),
+                nowMs);
+        case PutPiece put -> core.onPiecePut(scan(put), nowMs, WALL_MS + nowMs);
+        case PutMeta _, PutManifest _, Commit _, RaiseStart _, TierStep.Report _ ->
+            core.onDone(nowMs);
       }
     }
 

@@ -54,12 +54,12 @@ record ScramLogin(ScramMechanism mechanism, String user, String password, boolea
   }
 
   private void fill(Callback callback) {
-    if (callback instanceof NameCallback name) {
-      name.setName(user);
-    } else if (callback instanceof PasswordCallback secret) {
-      secret.setPassword(password.toCharArray());
-    } else if (callback instanceof ScramExtensionsCallback extensions && isToken) {
-      extensions.extensions(Map.of("tokenauth", "true"));
+    switch (callback) {
+      case NameCallback name -> name.setName(user);
+      case PasswordCallback secret -> secret.setPassword(password.toCharArray());
+      case ScramExtensionsCallback extensions when isToken ->
+          extensions.extensions(Map.of("tokenauth", "true"));
+      default -> {}
     }
   }
 }

@@ -222,20 +222,21 @@ final class HostileFrames {
 
   private void write(DataOutputStream out, Type type, ByteArrayOutputStream position)
       throws IOException {
-    if (type instanceof Schema schema) {
-      for (BoundField field : schema.fields()) {
-        write(out, field.def.type, position);
+    switch (type) {
+      case Schema schema -> {
+        for (BoundField field : schema.fields()) {
+          write(out, field.def.type, position);
+        }
       }
-    } else if (type instanceof TaggedFields) {
-      out.writeByte(0);
-    } else if (type instanceof ArrayOf || type instanceof CompactArrayOf) {
-      int count = random.nextInt(3);
-      writeLength(out, count, type instanceof CompactArrayOf ? 0 : 4, position);
-      for (int i = 0; i < count; i++) {
-        write(out, type.arrayElementType().orElseThrow(), position);
+      case TaggedFields _ -> out.writeByte(0);
+      case ArrayOf _, CompactArrayOf _ -> {
+        int count = random.nextInt(3);
+        writeLength(out, count, type instanceof CompactArrayOf ? 0 : 4, position);
+        for (int i = 0; i < count; i++) {
+          write(out, type.arrayElementType().orElseThrow(), position);
+        }
       }
-    } else {
-      writeScalar(out, type.toString(), position);
+      default -> writeScalar(out, type.toString(), position);
     }
   }
 

@@ -160,18 +160,17 @@ final class StateFixture {
     Deque<Effect<ShareRecord>> effects = new ArrayDeque<>(first);
     while (!effects.isEmpty() || (!holdsLog && !uncommitted.isEmpty())) {
       Effect<ShareRecord> effect = effects.poll();
-      if (effect == null) {
-        Effect.Append<ShareRecord> append = uncommitted.remove();
-        append.records().forEach(record -> log.put(endOffset++, throughBytes(record)));
-        effects.addAll(core.onAppended(append.writeId(), now()));
-      } else if (effect instanceof Effect.Append<ShareRecord> append) {
-        uncommitted.add(append);
-      } else if (effect instanceof Effect.Answer<ShareRecord> answer) {
-        waiting.remove(answer.requestId()).accept((StateResult) answer.reply());
-      } else if (effect instanceof Effect.Ask<ShareRecord, ?, ?> ask) {
-        effects.addAll(deleteRecords(ask));
-      } else {
-        assertInstanceOf(Effect.Report.class, effect);
+      switch (effect) {
+        case null -> {
+          Effect.Append<ShareRecord> append = uncommitted.remove();
+          append.records().forEach(record -> log.put(endOffset++, throughBytes(record)));
+          effects.addAll(core.onAppended(append.writeId(), now()));
+        }
+        case Effect.Append<ShareRecord> append -> uncommitted.add(append);
+        case Effect.Answer<ShareRecord> answer ->
+            waiting.remove(answer.requestId()).accept((StateResult) answer.reply());
+        case Effect.Ask<ShareRecord, ?, ?> ask -> effects.addAll(deleteRecords(ask));
+        default -> assertInstanceOf(Effect.Report.class, effect);
       }
     }
   }

@@ -9,6 +9,7 @@ import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.NodeStatus.Standing;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.raft.formation.FormationEffect.AskAll;
+import io.gofka.metadata.raft.formation.FormationEffect.AskPromise;
 import io.gofka.metadata.raft.formation.FormationEffect.Form;
 import io.gofka.metadata.raft.formation.FormationEffect.Join;
 import io.gofka.metadata.raft.formation.FormationEffect.Waits;
@@ -98,24 +99,28 @@ class QuorumFormationTest {
     }
 
     void perform(FormationEffect effect) {
-      if (effect instanceof AskAll ask) {
-        for (String peer : ask.peers().keySet()) {
-          Node other = nodes.get(peer);
-          List<FormationEffect> next =
-              other != null && other.alive
-                  ? core.onAnswer(ask.round(), peer, other.status(), nowMs)
-                  : core.onNoAnswer(ask.round(), peer, "refused", nowMs);
-          next.forEach(this::perform);
+      switch (effect) {
+        case AskAll ask -> {
+          for (String peer : ask.peers().keySet()) {
+            Node other = nodes.get(peer);
+            List<FormationEffect> next =
+                other != null && other.alive
+                    ? core.onAnswer(ask.round(), peer, other.status(), nowMs)
+                    : core.onNoAnswer(ask.round(), peer, "refused", nowMs);
+            next.forEach(this::perform);
+          }
         }
-      } else if (effect instanceof Form form) {
-        standing = Standing.FORMED;
-        formedWith = form.directories();
-        voters = form.voters();
-      } else if (effect instanceof Join join) {
-        standing = Standing.JOINED;
-        lost = join.lostDirectory();
-      } else if (effect instanceof Waits wait) {
-        waits.add(wait.why());
+        case Form form -> {
+          standing = Standing.FORMED;
+          formedWith = form.directories();
+          voters = form.voters();
+        }
+        case Join join -> {
+          standing = Standing.JOINED;
+          lost = join.lostDirectory();
+        }
+        case Waits wait -> waits.add(wait.why());
+        case AskPromise _ -> {}
       }
     }
   }

@@ -12,6 +12,7 @@ import io.gofka.metadata.raft.formation.FormationEffect.AskAll;
 import io.gofka.metadata.raft.formation.FormationEffect.AskPromise;
 import io.gofka.metadata.raft.formation.FormationEffect.Form;
 import io.gofka.metadata.raft.formation.FormationEffect.Join;
+import io.gofka.metadata.raft.formation.FormationEffect.Waits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,15 +89,18 @@ class SlowAnswersTest {
 
   private void perform(String name, List<FormationEffect> effects) {
     for (FormationEffect effect : effects) {
-      if (effect instanceof AskAll ask) {
-        ask.peers().forEach((peer, address) -> askStatus(name, ask.round(), peer, address.host()));
-      } else if (effect instanceof AskPromise ask) {
-        ask.controllers().keySet().forEach(peer -> askPromise(name, ask.request(), peer));
-      } else if (effect instanceof Form form) {
-        formed.put(name, form);
-        decided.add(name);
-      } else if (effect instanceof Join) {
-        decided.add(name);
+      switch (effect) {
+        case AskAll ask ->
+            ask.peers()
+                .forEach((peer, address) -> askStatus(name, ask.round(), peer, address.host()));
+        case AskPromise ask ->
+            ask.controllers().keySet().forEach(peer -> askPromise(name, ask.request(), peer));
+        case Form form -> {
+          formed.put(name, form);
+          decided.add(name);
+        }
+        case Join _ -> decided.add(name);
+        case Waits _ -> {}
       }
     }
   }

@@ -12,9 +12,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
-import io.gofka.metadata.image.BrokerBucket;
-import io.gofka.metadata.image.BrokerDirectories;
-import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
@@ -173,7 +171,7 @@ final class NodeRegistration {
             rack(),
             logDirs,
             cleanEpoch,
-            security(listeners, config.kafka()).addedTo(brokerFeatures()));
+            BrokerFacts.withSecurity(brokerFeatures(), security(listeners, config.kafka())));
     return new BrokerLifecycleVerticle(
         bus,
         command,
@@ -327,19 +325,20 @@ final class NodeRegistration {
               throw new StartException(mistake);
             });
     Map<String, VersionRange> features = featuresWithBucket().orElse(Features.supported());
-    return BrokerDirectories.addedTo(
-        BrokerImage.withRetention(features, config.kafka()), directories, cordoned);
+    return BrokerFacts.withDirectories(
+        BrokerFacts.withRetention(features, config.kafka()), directories, cordoned);
   }
 
   /** Empty for a broker without a bucket. */
   private Optional<Map<String, VersionRange>> featuresWithBucket() {
+    var delay = new DeleteDelay(RemoteConfig.deleteDelayMs(config.kafka()));
     return RemoteConfig.of(config.kafka())
         .map(remote -> new BucketAddress(remote, System.getenv()))
         .map(
             at ->
-                BrokerBucket.addedTo(
+                BrokerFacts.withBucket(
                     Features.supported(), at.configuredLocation(), at.resolvedLocation()))
-        .map(new DeleteDelay(RemoteConfig.deleteDelayMs(config.kafka()))::addedTo);
+        .map(features -> BrokerFacts.withDeleteDelay(features, delay));
   }
 
   private static Endpoint unadvertised(Listener listener) {

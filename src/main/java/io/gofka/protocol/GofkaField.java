@@ -1,61 +1,124 @@
 package io.gofka.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.Unpooled;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * A tagged field with text in UTF-8 that only Gofka has. In a request, it asks for the same field
- * in the response. Other brokers ignore unknown tagged fields (KIP-482).
+ * A meaning of the tagged field 10,000, which only Gofka has. The field holds text in UTF-8, and
+ * its place in a message decides what it means. Other brokers ignore it (KIP-482).
  *
- * <p>In DescribeGroups for one group, it has the last rebalances as a JSON object. In
- * DescribeCluster, it has the URL of the broker's schema registry. In each partition of a mirror's
- * OffsetCommit, it tells what the offset replaces, and is not answered. In DescribeProducers, it
- * marks the topics that are read-only because they are mirrored. In UnregisterBroker and
- * RemoveRaftVoter, it asks the controller to check that the removal is safe. Only UnregisterBroker
- * is answered, and only if the broker leaves with a cordon. In a deletion of
- * AlterUserScramCredentials, it asks to remove the whole user: all passwords, delegation tokens,
- * connections and memberships. The user's result has the field if the controller knows it. In
- * DescribeShareGroupOffsets for one group, it asks any broker for the {@link StoppedPartition}s
- * that it leads, in place of the offsets.
+ * @param <T> what the text stands for
  */
-public final class GofkaField {
+public final class GofkaField<T> {
+  /** The meanings for which only the presence of the field counts. */
+  public enum Flag {
+    /** In a DescribeGroups request for one group: asks for {@link #GROUP_HISTORY}. */
+    ASKS_GROUP_HISTORY,
+    /** In a DescribeProducers request: asks for {@link #IS_MIRRORED}. */
+    ASKS_IF_MIRRORED,
+    /** In a topic of its response: the topic is read-only, because it is mirrored. */
+    IS_MIRRORED,
+    /** In UnregisterBroker and RemoveRaftVoter: the controller must refuse an unsafe removal. */
+    ONLY_IF_SAFE,
+    /** In the response to such an UnregisterBroker: the broker leaves with a cordon. */
+    IS_CORDONED,
+    /**
+     * In a DescribeShareGroupOffsets request for one group: asks any broker for {@link
+     * #STOPPED_PARTITIONS} in place of the offsets.
+     */
+    ASKS_STOPPED_PARTITIONS;
+
+    public List<RawTaggedField> fields() {
+      return withText("");
+    }
+
+    public boolean isIn(List<RawTaggedField> fields) {
+      return textIn(fields).isPresent();
+    }
+  }
+
+  /** When a broker tells the URL of its schema registry. */
+  public enum RegistryQuery {
+    ALWAYS,
+    /** Not while the registry has never had a schema. */
+    IF_USED
+  }
+
+  /** What goes besides the user's passwords, delegation tokens and connections. */
+  public enum UserRemoval {
+    LEAVE_GROUPS,
+    KEEP_GROUPS
+  }
+
   /** The first version of DescribeGroups with tagged fields. */
   public static final short FIRST_DESCRIBE_GROUPS = 5;
 
-  /** In DescribeCluster, asks for no answer while the registry has never had a schema. */
-  public static final String IF_USED = "if-used";
+  /** In a group of a DescribeGroups response: its last rebalances, as a JSON object. */
+  public static final GofkaField<String> GROUP_HISTORY = ofText();
 
-  /** In the removal of a user, asks to keep the user in its groups. */
-  public static final String KEEP_GROUPS = "keep-groups";
+  /** In a DescribeCluster request: asks for {@link #REGISTRY_URL}. */
+  public static final GofkaField<RegistryQuery> REGISTRY_QUERY =
+      either(RegistryQuery.ALWAYS, RegistryQuery.IF_USED, "if-used");
 
-  /** In the result of that removal: nodes of an earlier release keep the user's connections. */
-  public static final String INCOMPLETE = "incomplete";
+  /** In its response: the URL of the broker's schema registry. */
+  public static final GofkaField<String> REGISTRY_URL = ofText();
+
+  /** In a partition of a mirror's OffsetCommit: the fingerprint of the offset that it replaces. */
+  public static final GofkaField<String> REPLACED_OFFSET = ofText();
+
+  /** In a deletion of AlterUserScramCredentials: asks to remove the whole user. */
+  public static final GofkaField<UserRemoval> USER_REMOVAL =
+      either(UserRemoval.LEAVE_GROUPS, UserRemoval.KEEP_GROUPS, "keep-groups");
+
+  /** In that user's result: false if the user's connections and memberships remain. */
+  public static final GofkaField<Boolean> IS_REMOVAL_COMPLETE = either(true, false, "incomplete");
+
+  /** In a DescribeShareGroupOffsets response: the stopped partitions that the broker leads. */
+  public static final GofkaField<List<StoppedPartition>> STOPPED_PARTITIONS =
+      new GofkaField<>(StoppedPartition::text, StoppedPartition::parse);
 
   /** Far above Kafka's tags, which are assigned consecutively. */
   private static final int TAG = 10_000;
 
-  private GofkaField() {}
+  private final Function<T, String> encode;
+  private final Function<String, T> decode;
 
-  public static List<RawTaggedField> question() {
-    return of("");
+  private GofkaField(Function<T, String> encode, Function<String, T> decode) {
+    this.encode = encode;
+    this.decode = decode;
   }
 
-  public static List<RawTaggedField> of(String text) {
-    return List.of(
-        new RawTaggedField(TAG, Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8))));
+  private static GofkaField<String> ofText() {
+    return new GofkaField<>(Function.identity(), Function.identity());
   }
 
-  public static boolean isIn(List<RawTaggedField> fields) {
-    return fields.stream().anyMatch(field -> field.tag() == TAG);
+  /** The usual value is sent as empty text, and read from any text but the word. */
+  private static <T> GofkaField<T> either(T usual, T other, String word) {
+    return new GofkaField<>(
+        value -> value.equals(other) ? word : "", text -> text.equals(word) ? other : usual);
+  }
+
+  public List<RawTaggedField> of(T value) {
+    return withText(encode.apply(value));
   }
 
   /** Empty when there is no such field. */
-  public static Optional<String> in(List<RawTaggedField> fields) {
+  public Optional<T> in(List<RawTaggedField> fields) {
+    return textIn(fields).map(decode);
+  }
+
+  private static List<RawTaggedField> withText(String text) {
+    return List.of(new RawTaggedField(TAG, Unpooled.wrappedBuffer(text.getBytes(UTF_8))));
+  }
+
+  private static Optional<String> textIn(List<RawTaggedField> fields) {
     return fields.stream()
         .filter(field -> field.tag() == TAG)
         .findFirst()
-        .map(field -> field.data().toString(StandardCharsets.UTF_8));
+        .map(field -> field.data().toString(UTF_8));
   }
 }

@@ -20,7 +20,7 @@ public record StoppedPartition(
       Pattern.compile(
           "(?<topic>\\S+) (?<partition>\\d{1,9}) (?<offset>\\d{1,18}) (?<count>\\d{1,9}) (?<waiting>\\d{1,9})( .*)?");
 
-  public static String text(List<StoppedPartition> all) {
+  static String text(List<StoppedPartition> all) {
     return all.stream().map(StoppedPartition::line).collect(Collectors.joining("\n"));
   }
 
@@ -30,7 +30,7 @@ public record StoppedPartition(
   }
 
   /** Leaves out lines of another form, because another product may use the same tag. */
-  public static List<StoppedPartition> parse(String text) {
+  static List<StoppedPartition> parse(String text) {
     return text.lines()
         .map(LINE::matcher)
         .filter(Matcher::matches)

@@ -8,6 +8,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.controller.BrokerLiveness;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -174,7 +175,7 @@ final class SimulatedBroker extends SimulatedProcess {
             Optional.of("r" + index() % 2),
             List.of(logDir),
             previousEpoch,
-            SECURITY.addedTo(workload.features()));
+            BrokerFacts.withSecurity(workload.features(), SECURITY));
     lifecycle =
         new BrokerLifecycleVerticle(
             services.bus(), command, workload.lifecycleSettings(), world().random().split(), this);

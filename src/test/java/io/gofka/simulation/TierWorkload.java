@@ -8,7 +8,7 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.tier.format.LoanKey;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TopicImage;
@@ -193,7 +193,8 @@ final class TierWorkload extends ReplicationWorkload {
 
   @Override
   Map<String, VersionRange> features() {
-    return SimulatedTier.DELETE_DELAY.addedTo(BrokerBucket.addedTo(super.features(), "simulated"));
+    return BrokerFacts.withDeleteDelay(
+        BrokerFacts.withBucket(super.features(), "simulated"), SimulatedTier.DELETE_DELAY);
   }
 
   /** Commits go once a second. */

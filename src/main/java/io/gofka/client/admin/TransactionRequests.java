@@ -14,7 +14,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.DescribeProducersRequest;
 import io.gofka.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.gofka.protocol.message.DescribeProducersResponse;
@@ -175,14 +175,14 @@ final class TransactionRequests implements TransactionCalls {
           .add(each.partition());
     }
     var request = new DescribeProducersRequest().topics(List.copyOf(topics.values()));
-    request.unknownTaggedFields(GofkaField.question());
+    request.unknownTaggedFields(Flag.ASKS_IF_MIRRORED.fields());
     return Call.of(request);
   }
 
   private static List<InPartition> open(DescribeProducersResponse response) {
     List<InPartition> open = new ArrayList<>();
     for (var topic : response.topics()) {
-      if (GofkaField.isIn(topic.unknownTaggedFields())) {
+      if (Flag.IS_MIRRORED.isIn(topic.unknownTaggedFields())) {
         continue; // Its transactions are those of a mirror's source, which ends them.
       }
       for (var answer : topic.partitions()) {

@@ -83,7 +83,9 @@ public final class LoginRule {
 
   /** For a broker that records nothing, the name of the listener is all that is known. */
   private boolean needsLogin(BrokerImage broker, String listener) {
-    return BrokerSecurity.of(broker)
+    return broker
+        .facts()
+        .security()
         .map(security -> security.loginListeners().contains(listener))
         .orElseGet(() -> config().needsLogin(listener));
   }
@@ -118,7 +120,7 @@ public final class LoginRule {
           : Optional.of("no broker is registered");
     }
     return brokers()
-        .filter(broker -> BrokerSecurity.of(broker).isEmpty())
+        .filter(broker -> broker.facts().security().isEmpty())
         .findFirst()
         .map(broker -> "broker " + broker.id() + " runs an earlier release, which doesn't say");
   }
@@ -137,7 +139,7 @@ public final class LoginRule {
         : brokers()
             .anyMatch(
                 broker ->
-                    BrokerSecurity.of(broker).map(BrokerSecurity::authorizer).orElse(hasAcls));
+                    broker.facts().security().map(BrokerSecurity::authorizer).orElse(hasAcls));
   }
 
   /** The node's authorizer, which allows nothing while there is a {@link #closure}. */

@@ -10,7 +10,7 @@ import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.ReplicatedLog;
 import io.gofka.metadata.raft.Voter;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.AddRaftVoterResponse;
@@ -246,7 +246,7 @@ final class QuorumAdminShell {
                             "no controller %d with the directory %s has a vote",
                             request.voterId(),
                             Uuids.toBase64(request.voterDirectoryId()))));
-    if (GofkaField.isIn(request.unknownTaggedFields())) {
+    if (Flag.ONLY_IF_SAFE.isIn(request.unknownTaggedFields())) {
       RunningVoters.requireMajorityWithout(voter.nodeId(), log.state(), log.nowMs());
     }
     return Future.fromCompletionStage(

@@ -14,7 +14,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfigs;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ControllerRemovalRecord;
@@ -75,22 +75,22 @@ public final class BrokerDecisions {
   }
 
   /**
-   * With the {@link GofkaField}, the broker also gets a cordon, in the same entry. Clients can't
+   * With {@link Flag#ONLY_IF_SAFE}, the broker also gets a cordon, in the same entry. Clients can't
    * cordon a dead broker, which would otherwise get replicas if it starts again.
    *
    * @throws ApiException BROKER_ID_NOT_REGISTERED for an unknown broker; INVALID_REPLICA_ASSIGNMENT
-   *     if the request has the {@link GofkaField} and the broker has a replica
+   *     if the request has {@link Flag#ONLY_IF_SAFE} and the broker has a replica
    */
   static Decision<UnregisterBrokerResponse> unregister(
       ClusterImage image, UnregisterBrokerRequest request) {
     BrokerImage broker = registered(image, request.brokerId());
     List<MetadataRecord> records = new ArrayList<>();
     UnregisterBrokerResponse response = new UnregisterBrokerResponse().errorMessage(null);
-    if (GofkaField.isIn(request.unknownTaggedFields())) {
+    if (Flag.ONLY_IF_SAFE.isIn(request.unknownTaggedFields())) {
       requireNoReplica(image, broker.id());
       records.addAll(Cordons.forRemoval(image, broker));
       if (!records.isEmpty() || BrokerDirectories.areCordoned(image, broker)) {
-        response.unknownTaggedFields(GofkaField.of(""));
+        response.unknownTaggedFields(Flag.IS_CORDONED.fields());
       }
     }
     records.add(new BrokerRemovalRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()));

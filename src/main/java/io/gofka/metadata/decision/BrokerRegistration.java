@@ -9,6 +9,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
@@ -23,7 +24,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * Registers a broker. It was already checked that a previous process may be replaced.
@@ -91,7 +91,7 @@ public final class BrokerRegistration implements Steps<Registration> {
   /** Without a bucket, it could not serve the records that are only there. */
   private void checkBucket(ClusterImage image) {
     var tiered = image.tiers().topics();
-    if (!tiered.isEmpty() && BrokerBucket.in(command.features()).isEmpty()) {
+    if (!tiered.isEmpty() && BrokerFacts.of(command.features()).bucket().isEmpty()) {
       throw new ApiException(
           ErrorCode.INVALID_REGISTRATION,
           "node %s has no bucket, but the cluster has tiered topics such as '%s';"
@@ -219,7 +219,7 @@ public final class BrokerRegistration implements Steps<Registration> {
                 sameProcess ? known.fenced() : command.incarnationId().isPresent(),
                 sameProcess && known.inControlledShutdown(),
                 command.logDirs(),
-                new TreeMap<>(command.features()),
+                BrokerFacts.of(command.features()),
                 Optional.ofNullable(known).flatMap(BrokerImage::lastServed),
                 Optional.empty())));
     return Step.last(

@@ -92,7 +92,7 @@ final class Cordons {
     Optional<String> mistake =
         broker == null
             ? Optional.of("node " + resource.name() + " is no broker, so it has nothing to cordon")
-            : CORDONED_LOG_DIRS.parse(text).mistake(BrokerDirectories.of(broker));
+            : CORDONED_LOG_DIRS.parse(text).mistake(broker.facts().directories());
     if (mistake.isPresent()) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, mistake.get());
     }

@@ -149,7 +149,7 @@ final class RoundDecisions {
   private static void checkLocation(ClusterImage image, String location) {
     boolean isRegistered =
         image.brokers().values().stream()
-            .flatMap(broker -> BrokerBucket.resolvedIn(broker.features()).stream())
+            .flatMap(broker -> broker.facts().bucket().stream())
             .anyMatch(location::equals);
     if (!isRegistered || BrokerBucket.locationCount(image) != 1) {
       throw new ApiException(

@@ -10,6 +10,7 @@ import io.gofka.common.SettingValues;
 import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
 import io.gofka.metadata.command.Alteration;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -176,12 +177,11 @@ public final class TopicProtection {
   }
 
   private BrokerSettings settings(BrokerImage broker) {
-    return settings(broker.id(), broker.features());
+    return settings(broker.id(), broker.facts());
   }
 
-  private BrokerSettings settings(int brokerId, Map<String, VersionRange> features) {
-    return new BrokerSettings(
-        BrokerImage.retentionIn(features), image.overrides(ConfigResource.broker(brokerId)));
+  private BrokerSettings settings(int brokerId, BrokerFacts facts) {
+    return new BrokerSettings(facts.retention(), image.overrides(ConfigResource.broker(brokerId)));
   }
 
   /**
@@ -193,7 +193,7 @@ public final class TopicProtection {
    */
   void checkStart(int brokerId, Map<String, VersionRange> features) {
     Map<String, String> shared = image.overrides(ALL_BROKERS);
-    BrokerSettings starting = settings(brokerId, features);
+    BrokerSettings starting = settings(brokerId, BrokerFacts.of(features));
     Optional<BrokerImage> known = image.broker(brokerId).filter(TopicProtection::hasKnownFile);
     Map<BrokerSettings, Set<Integer>> others = new LinkedHashMap<>();
     for (BrokerImage broker : known.isEmpty() ? image.brokers().values() : List.of(known.get())) {

@@ -12,6 +12,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.UserRemoval;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
@@ -67,12 +68,13 @@ final class UserDecisions {
         List<ScramCredentialDeletion> deleted = deletions.getOrDefault(user, List.of());
         List<MetadataRecord> changes =
             changes(image, deleted, upsertions.getOrDefault(user, List.of()));
-        Optional<String> removal =
+        Optional<UserRemoval> removal =
             deleted.stream()
-                .flatMap(it -> GofkaField.in(it.unknownTaggedFields()).stream())
+                .flatMap(it -> GofkaField.USER_REMOVAL.in(it.unknownTaggedFields()).stream())
                 .findFirst();
         if (removal.isPresent()) {
-          result.unknownTaggedFields(GofkaField.of(removals.remove(user, removal.get())));
+          result.unknownTaggedFields(
+              GofkaField.IS_REMOVAL_COMPLETE.of(removals.remove(user, removal.get())));
         } else {
           records.addAll(changes);
         }

@@ -5,7 +5,7 @@ import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.EndedLogins;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.record.ToRecord;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.UserRemoval;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ScramCredentialRemovalRecord;
@@ -33,8 +33,8 @@ final class UserRemovals {
     this.image = image;
   }
 
-  /** Takes and returns the text of a {@link GofkaField}. */
-  String remove(String user, String asked) {
+  /** Returns whether the removal is complete. */
+  boolean remove(String user, UserRemoval asked) {
     principals.add("User:" + user);
     for (ScramCredentialImage credential : ScramCredentialImage.of(image, user)) {
       records.add(
@@ -42,12 +42,12 @@ final class UserRemovals {
     }
     if (!Features.keepsRemovals(image)) {
       // Without its groups, a connection that stays open would escape the ACLs that deny them.
-      return GofkaField.INCOMPLETE;
+      return false;
     }
-    if (!asked.equals(GofkaField.KEEP_GROUPS)) {
+    if (asked == UserRemoval.LEAVE_GROUPS) {
       leaveGroups(user);
     }
-    return "";
+    return true;
   }
 
   private void leaveGroups(String user) {

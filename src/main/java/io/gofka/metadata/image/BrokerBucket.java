@@ -7,59 +7,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Tells controllers, which need no settings for it, where each broker keeps tiered topics. Like
- * {@link BrokerSecurity}, it is registered as a feature that never gets a level.
- */
+/** Compares the buckets in which the registered brokers keep tiered topics. */
 public final class BrokerBucket {
-  private static final String AT = "gofka.remote.at.";
-  private static final String RESOLVED = "gofka.remote.resolved.";
-
   private BrokerBucket() {}
-
-  /**
-   * @param location of the bucket, for users; equal for brokers that see the same objects
-   */
-  public static Map<String, VersionRange> addedTo(
-      Map<String, VersionRange> features, String location) {
-    Map<String, VersionRange> all = new TreeMap<>(features);
-    all.put(AT + location, new VersionRange((short) 1, (short) 1));
-    return all;
-  }
-
-  /**
-   * @param location as the broker's settings spell it; release 0.2 knows only this text
-   * @param resolved equal for all spellings, and with an endpoint from the environment
-   */
-  public static Map<String, VersionRange> addedTo(
-      Map<String, VersionRange> features, String location, String resolved) {
-    Map<String, VersionRange> all = addedTo(features, location);
-    all.put(RESOLVED + resolved, all.get(AT + location));
-    return all;
-  }
-
-  /** The location in a broker's features, resolved if possible; empty if it has no bucket. */
-  public static Optional<String> in(Map<String, VersionRange> features) {
-    return after(RESOLVED, features).or(() -> after(AT, features));
-  }
-
-  /** The same in the form that doesn't depend on how the settings spell it. */
-  public static Optional<String> resolvedIn(Map<String, VersionRange> features) {
-    return after(RESOLVED, features).or(() -> in(features));
-  }
-
-  private static Optional<String> after(String prefix, Map<String, VersionRange> features) {
-    return features.keySet().stream()
-        .filter(name -> name.startsWith(prefix))
-        .map(name -> name.substring(prefix.length()))
-        .findFirst();
-  }
 
   /** The number of active brokers with a bucket and a lower id. */
   public static long activeBefore(ClusterImage image, int brokerId) {
     return image.brokers().values().stream()
         .filter(broker -> broker.id() < brokerId && broker.isActive())
-        .filter(broker -> in(broker.features()).isPresent())
+        .filter(broker -> broker.facts().bucket().isPresent())
         .count();
   }
 
@@ -72,11 +28,13 @@ public final class BrokerBucket {
   private static Map<String, Set<String>> nodesByLocation(ClusterImage image) {
     boolean areResolved =
         image.brokers().values().stream()
-            .map(BrokerImage::features)
-            .allMatch(features -> in(features).isEmpty() || after(RESOLVED, features).isPresent());
+            .map(BrokerImage::facts)
+            .allMatch(facts -> facts.bucket().isEmpty() || facts.resolvedBucket().isPresent());
     Map<String, Set<String>> nodes = new TreeMap<>();
     for (BrokerImage broker : image.brokers().values()) {
-      String location = after(areResolved ? RESOLVED : AT, broker.features()).orElse("");
+      BrokerFacts facts = broker.facts();
+      String location =
+          (areResolved ? facts.resolvedBucket() : facts.configuredBucket()).orElse("");
       nodes.computeIfAbsent(location, none -> new TreeSet<>()).add(broker.nodeId());
     }
     return nodes;

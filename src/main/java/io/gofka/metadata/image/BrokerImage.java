@@ -2,8 +2,6 @@ package io.gofka.metadata.image;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
-import io.gofka.platform.config.BrokerConfig;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +21,7 @@ import java.util.UUID;
  * @param fenced whether it is excluded from leadership and ISRs
  * @param inControlledShutdown whether its leaderships are being moved so that it can stop
  * @param logDirs ids of its log directories
- * @param features supported feature levels, by name
+ * @param facts its features, and the static settings that are stored among them
  * @param lastServed its latest process that was unfenced; a disk that this process hasn't written
  *     is an old copy. Empty if unknown, or if that process {@linkplain #reportsLogs reported no
  *     logs}
@@ -40,13 +38,11 @@ public record BrokerImage(
     boolean fenced,
     boolean inControlledShutdown,
     List<UUID> logDirs,
-    SortedMap<String, VersionRange> features,
+    BrokerFacts facts,
     Optional<BrokerRun> lastServed,
     Optional<LogEnds> logEnds) {
   /** The feature that says which releases may run in the cluster. */
   public static final String GOFKA_VERSION = "gofka.version";
-
-  private static final String RETENTION = "gofka.default.";
 
   /**
    * A listener of a broker.
@@ -58,10 +54,9 @@ public record BrokerImage(
   public BrokerImage {
     endpoints = List.copyOf(endpoints);
     logDirs = List.copyOf(logDirs);
-    features = Collections.unmodifiableSortedMap(new TreeMap<>(features));
     if (!fenced) {
       lastServed =
-          reportsLogs(incarnationId, features)
+          reportsLogs(incarnationId, facts.features())
               ? Optional.of(new BrokerRun(incarnationId, epoch))
               : Optional.empty();
     }
@@ -91,7 +86,7 @@ public record BrokerImage(
         fenced,
         inControlledShutdown,
         logDirs,
-        features,
+        BrokerFacts.of(features),
         Optional.empty(),
         Optional.empty());
   }
@@ -118,6 +113,11 @@ public record BrokerImage(
         new TreeMap<>());
   }
 
+  /** Supported feature levels, by name. */
+  public SortedMap<String, VersionRange> features() {
+    return facts.features();
+  }
+
   /** Whether it may lead partitions and be in an ISR. */
   public boolean isActive() {
     return !fenced && !inControlledShutdown;
@@ -128,7 +128,7 @@ public record BrokerImage(
    * leader.
    */
   public boolean reportsLogs() {
-    return reportsLogs(incarnationId, features);
+    return reportsLogs(incarnationId, features());
   }
 
   private static boolean reportsLogs(UUID incarnationId, Map<String, VersionRange> features) {
@@ -136,33 +136,6 @@ public record BrokerImage(
     return !incarnationId.equals(Uuids.ZERO)
         && levels != null
         && levels.contains(BrokerRun.FIRST_GOFKA_VERSION);
-  }
-
-  /**
-   * Adds a broker's static defaults for retention and compaction to the features that it registers,
-   * for the same reason as {@link BrokerSecurity}.
-   */
-  public static Map<String, VersionRange> withRetention(
-      Map<String, VersionRange> features, BrokerConfig config) {
-    Map<String, VersionRange> all = new TreeMap<>(features);
-    for (Map.Entry<String, String> setting : config.staticRetention().entrySet()) {
-      all.put(
-          RETENTION + setting.getKey() + "=" + setting.getValue(),
-          new VersionRange((short) 1, (short) 1));
-    }
-    return all;
-  }
-
-  /** The settings that {@link #withRetention} has added. Release 0.3.0 registers none. */
-  public static Map<String, String> retentionIn(Map<String, VersionRange> features) {
-    Map<String, String> settings = new TreeMap<>();
-    for (String name : features.keySet()) {
-      if (name.startsWith(RETENTION)) {
-        int sign = name.indexOf('=');
-        settings.put(name.substring(RETENTION.length(), sign), name.substring(sign + 1));
-      }
-    }
-    return settings;
   }
 
   /** Whether the registered process has never been unfenced. */
@@ -187,7 +160,7 @@ public record BrokerImage(
         fenced,
         inControlledShutdown,
         logDirs,
-        features,
+        facts,
         lastServed,
         logEnds);
   }

@@ -10,6 +10,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.controller.LostLogs;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
@@ -172,7 +173,11 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
   private boolean change(List<Endpoint> endpoints, BrokerSecurity security) {
     RegisterBroker former = command;
     command =
-        with(former, endpoints, security.addedTo(former.features()), former.previousBrokerEpoch());
+        with(
+            former,
+            endpoints,
+            BrokerFacts.withSecurity(former.features(), security),
+            former.previousBrokerEpoch());
     return !command.equals(former);
   }
 

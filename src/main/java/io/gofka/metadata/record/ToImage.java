@@ -6,6 +6,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerRun;
@@ -119,7 +120,7 @@ public final class ToImage {
         record.fenced(),
         record.inControlledShutdown(),
         record.logDirs(),
-        features,
+        BrokerFacts.of(features),
         Optional.of(new BrokerRun(record.lastServedId(), record.lastServedEpoch()))
             .filter(run -> !run.incarnationId().equals(Uuids.ZERO)),
         Optional.empty());

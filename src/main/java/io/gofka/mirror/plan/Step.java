@@ -74,7 +74,8 @@ public sealed interface Step {
               .partitionIndex(at.partition())
               .committedOffset(offset.offset())
               .committedMetadata(offset.metadata());
-      partition.unknownTaggedFields(GofkaField.of(fingerprint(read.offset(), read.metadata())));
+      partition.unknownTaggedFields(
+          GofkaField.REPLACED_OFFSET.of(fingerprint(read.offset(), read.metadata())));
       return partition;
     }
   }

@@ -13,6 +13,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.RegistryQuery;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
@@ -214,14 +215,16 @@ public final class ClusterReader {
   public Uni<Optional<String>> registryUrl(boolean onlyIfUsed) {
     var request =
         new DescribeClusterRequest()
-            .unknownTaggedFields(GofkaField.of(onlyIfUsed ? GofkaField.IF_USED : ""));
+            .unknownTaggedFields(
+                GofkaField.REGISTRY_QUERY.of(
+                    onlyIfUsed ? RegistryQuery.IF_USED : RegistryQuery.ALWAYS));
     return cluster
         .loop()
         .uni(
             () ->
                 cluster
                     .askOnce(Call.of(request))
-                    .map(response -> GofkaField.in(response.unknownTaggedFields()))
+                    .map(response -> GofkaField.REGISTRY_URL.in(response.unknownTaggedFields()))
                     .recover(
                         cause ->
                             Failures.isUnsupported(cause)

@@ -12,6 +12,7 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.LeaveGroupRequest;
@@ -45,7 +46,7 @@ final class GroupMembers {
             version -> {
               DescribeGroupsRequest request = new DescribeGroupsRequest().groups(List.of(group));
               if (version >= GofkaField.FIRST_DESCRIBE_GROUPS) {
-                request.unknownTaggedFields(GofkaField.question());
+                request.unknownTaggedFields(Flag.ASKS_GROUP_HISTORY.fields());
               }
               return request;
             },
@@ -59,7 +60,7 @@ final class GroupMembers {
       AdminCalls.check(answer.errorCode(), "the history of " + group + " can't be read", null);
     }
     try {
-      return GofkaField.in(answer.unknownTaggedFields()).map(JsonObject::new);
+      return GofkaField.GROUP_HISTORY.in(answer.unknownTaggedFields()).map(JsonObject::new);
     } catch (DecodeException foreign) {
       return Optional.empty(); // Another product may use the same tag.
     }

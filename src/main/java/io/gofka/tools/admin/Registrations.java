@@ -4,7 +4,7 @@ import io.gofka.client.admin.AdminCalls;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.protocol.ApiMessage;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterControllerRequest;
 import io.smallrye.mutiny.Uni;
@@ -27,9 +27,11 @@ public final class Registrations {
   public Uni<Boolean> removeEmptyBroker(int id) {
     var call =
         Call.of(
-            new UnregisterBrokerRequest().brokerId(id).unknownTaggedFields(GofkaField.question()));
+            new UnregisterBrokerRequest()
+                .brokerId(id)
+                .unknownTaggedFields(Flag.ONLY_IF_SAFE.fields()));
     return send(call, answer -> AdminCalls.check(answer.errorCode(), answer.errorMessage()))
-        .map(answer -> GofkaField.isIn(answer.unknownTaggedFields()));
+        .map(answer -> Flag.IS_CORDONED.isIn(answer.unknownTaggedFields()));
   }
 
   /** The cluster refuses that for a voter. */

@@ -9,6 +9,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.UserRemoval;
 import io.gofka.protocol.RawTaggedField;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
@@ -74,12 +75,16 @@ public final class UserAdmin {
    * @return false if only the passwords are certain to be gone; see {@link #INCOMPLETE_REMOVAL}
    */
   public Uni<Boolean> remove(String user) {
-    return cluster.loop().uniWithCause(() -> delete(user, GofkaField.question()));
+    return cluster
+        .loop()
+        .uniWithCause(() -> delete(user, GofkaField.USER_REMOVAL.of(UserRemoval.LEAVE_GROUPS)));
   }
 
   /** The same, but the user stays in its groups. */
   public Uni<Boolean> removeButKeepGroups(String user) {
-    return cluster.loop().uniWithCause(() -> delete(user, GofkaField.of(GofkaField.KEEP_GROUPS)));
+    return cluster
+        .loop()
+        .uniWithCause(() -> delete(user, GofkaField.USER_REMOVAL.of(UserRemoval.KEEP_GROUPS)));
   }
 
   /** Removes all passwords of a user, and nothing else. */
@@ -145,7 +150,7 @@ public final class UserAdmin {
                 throw new ApiException(ErrorCode.RESOURCE_NOT_FOUND, "there is no user " + user);
               }
               // A controller that answers the field has removed the other passwords too.
-              Future<Optional<String>> answer = Future.succeededFuture(Optional.empty());
+              Future<Optional<Boolean>> answer = Future.succeededFuture(Optional.empty());
               for (Scram scram : users.get(user).keySet()) {
                 answer =
                     answer.compose(
@@ -154,26 +159,25 @@ public final class UserAdmin {
                                 ? Future.succeededFuture(field)
                                 : delete(user, scram, removal));
               }
-              return answer.map(
-                  field -> field.isPresent() && !field.get().equals(GofkaField.INCOMPLETE));
+              return answer.map(field -> field.orElse(false));
             });
   }
 
-  private Future<Optional<String>> delete(String user, Scram scram, List<RawTaggedField> removal) {
+  private Future<Optional<Boolean>> delete(String user, Scram scram, List<RawTaggedField> removal) {
     var deletion = new ScramCredentialDeletion().name(user).mechanism(scram.code());
     deletion.unknownTaggedFields(removal);
     return alter(user, new AlterUserScramCredentialsRequest().deletions(List.of(deletion)));
   }
 
-  /** Completes with the {@link GofkaField} of the result. */
-  private Future<Optional<String>> alter(String user, AlterUserScramCredentialsRequest request) {
+  /** Completes with {@link GofkaField#IS_REMOVAL_COMPLETE} of the result. */
+  private Future<Optional<Boolean>> alter(String user, AlterUserScramCredentialsRequest request) {
     return cluster
         .askController(Call.of(request))
         .map(
             answer -> {
               var result = AdminCalls.single(answer.results());
               AdminCalls.check(result.errorCode(), "user " + user, result.errorMessage());
-              return GofkaField.in(result.unknownTaggedFields());
+              return GofkaField.IS_REMOVAL_COMPLETE.in(result.unknownTaggedFields());
             });
   }
 }

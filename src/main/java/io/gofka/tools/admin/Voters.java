@@ -5,7 +5,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.RawTaggedField;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
@@ -69,7 +69,7 @@ public final class Voters {
   public Uni<Void> removeIfMajorityRuns(int id) {
     return cluster
         .loop()
-        .uniWithCause(() -> sendRemoval(id, Optional.empty(), GofkaField.question()));
+        .uniWithCause(() -> sendRemoval(id, Optional.empty(), Flag.ONLY_IF_SAFE.fields()));
   }
 
   private Future<Void> sendAddition(int id, Optional<UUID> directoryId) {

@@ -10,6 +10,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.connection.Call;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.StoppedPartition;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
@@ -112,14 +113,16 @@ public final class QueueAdmin {
     var request =
         new DescribeShareGroupOffsetsRequest()
             .groups(List.of(asked))
-            .unknownTaggedFields(GofkaField.question());
+            .unknownTaggedFields(Flag.ASKS_STOPPED_PARTITIONS.fields());
     return Tools.of(kafka)
         .askBrokers(Call.of(request))
         .map(
             answers ->
                 answers.stream()
-                    .flatMap(answer -> GofkaField.in(answer.unknownTaggedFields()).stream())
-                    .flatMap(text -> StoppedPartition.parse(text).stream())
+                    .flatMap(
+                        answer ->
+                            GofkaField.STOPPED_PARTITIONS.in(answer.unknownTaggedFields()).stream())
+                    .flatMap(List::stream)
                     .sorted(Comparator.comparing(StoppedPartition::partition))
                     .toList());
   }

@@ -9,7 +9,7 @@ import io.gofka.common.tls.LogLines;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.decision.Features;
-import io.gofka.metadata.image.BrokerDirectories;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.ForwardingVerticle;
@@ -60,7 +60,7 @@ class CoordinatorTopicsTest {
             Optional.empty(),
             List.of(),
             OptionalLong.empty(),
-            BrokerDirectories.addedTo(Features.supported(), List.of("/data"), cordon));
+            BrokerFacts.withDirectories(Features.supported(), List.of("/data"), cordon));
     broker.loop.run(
         () ->
             ForwardingVerticle.ask(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Principal;
 import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -57,7 +58,7 @@ class LoginRuleOfOtherNodesTest {
             false,
             false,
             List.of(),
-            new TreeMap<>(security.addedTo(Map.of()))));
+            new TreeMap<>(BrokerFacts.withSecurity(Map.of(), security))));
   }
 
   private static LoginRule rule(

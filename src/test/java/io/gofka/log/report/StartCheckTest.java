@@ -8,6 +8,7 @@ import io.gofka.log.report.RunFile.Replica;
 import io.gofka.log.report.RunFile.State;
 import io.gofka.log.report.StartCheck.Opened;
 import io.gofka.log.report.StartCheck.Verdict;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerRun;
 import io.gofka.platform.disk.Disk;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,7 +179,7 @@ class StartCheckTest {
             true,
             false,
             List.of(),
-            new TreeMap<>(),
+            BrokerFacts.of(Map.of()),
             lastServed,
             Optional.empty());
     return new StartCheck(broker, bootId, Map.of("logs", RunFile.readAll(disk(), ONLY_SHARD)));

@@ -13,7 +13,7 @@ import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.RawTaggedField;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import java.util.List;
@@ -67,9 +67,9 @@ class BrokerDecisionsTest {
     ClusterImage mixed = Images.apply(image, Images.broker(2, earlier));
 
     assertEquals(
-        Map.of("cordoned.log.dirs", "*"), settingsAfterRemoval(image, GofkaField.question()));
+        Map.of("cordoned.log.dirs", "*"), settingsAfterRemoval(image, Flag.ONLY_IF_SAFE.fields()));
     assertEquals(Map.of(), settingsAfterRemoval(image, List.of()));
-    assertEquals(Map.of(), settingsAfterRemoval(mixed, GofkaField.question()));
+    assertEquals(Map.of(), settingsAfterRemoval(mixed, Flag.ONLY_IF_SAFE.fields()));
   }
 
   private static Map<String, String> settingsAfterRemoval(
@@ -77,7 +77,8 @@ class BrokerDecisionsTest {
     var request = new UnregisterBrokerRequest().brokerId(1).unknownTaggedFields(fields);
     var decision = BrokerDecisions.unregister(image, request);
     Map<String, String> settings = after(image, decision).overrides(ConfigResource.broker(1));
-    assertEquals(!settings.isEmpty(), GofkaField.isIn(decision.reply().unknownTaggedFields()));
+    assertEquals(
+        !settings.isEmpty(), Flag.IS_CORDONED.isIn(decision.reply().unknownTaggedFields()));
     return settings;
   }
 

@@ -13,7 +13,7 @@ import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.Steps.Step;
-import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -179,7 +179,7 @@ class BrokerRegistrationTest {
             Optional.empty(),
             List.of(),
             OptionalLong.empty(),
-            BrokerBucket.addedTo(Features.supported(), "archive/"));
+            BrokerFacts.withBucket(Features.supported(), "archive/"));
     long brokerEpoch = register(start).brokerEpoch();
     image = withTopic(image, "t", 1, 1);
     int leaderEpoch = partition("t").leaderEpoch();

@@ -17,7 +17,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.RegisterBroker;
-import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.TierPointer;
@@ -66,8 +66,8 @@ class TierDecisionsTest {
 
   @BeforeEach
   void brokersHaveABucket() {
-    register(1, BrokerBucket.addedTo(Features.supported(), "archive"));
-    register(2, BrokerBucket.addedTo(Features.supported(), "archive"));
+    register(1, BrokerFacts.withBucket(Features.supported(), "archive"));
+    register(2, BrokerFacts.withBucket(Features.supported(), "archive"));
   }
 
   @Test
@@ -147,7 +147,7 @@ class TierDecisionsTest {
     register(2, Features.supported());
     assertEquals(INVALID_CONFIG, create("t", ON));
     assertTrue(message.endsWith(": n2"), message);
-    register(2, BrokerBucket.addedTo(Features.supported(), "other"));
+    register(2, BrokerFacts.withBucket(Features.supported(), "other"));
     assertEquals(INVALID_CONFIG, set("local", ON));
     assertTrue(message.endsWith("not archive (n1) and other (n2)"), message);
     assertEquals(Map.of(), controller.image.featureLevels());
@@ -214,28 +214,28 @@ class TierDecisionsTest {
 
   @Test
   void locationOfABrokerIncludesAnEndpointFromItsEnvironment() {
-    var features = BrokerBucket.addedTo(Features.supported(), "archive", "s3/archive");
-    assertEquals("s3/archive", BrokerBucket.in(features).orElseThrow());
+    var features = BrokerFacts.withBucket(Features.supported(), "archive", "s3/archive");
+    assertEquals("s3/archive", BrokerFacts.of(features).bucket().orElseThrow());
   }
 
   @Test
   void resolvedLocationsAreComparedOnceAllBrokersHaveRegisteredThem() {
     create("t", ON);
-    register(1, BrokerBucket.addedTo(Features.supported(), "archive", "s3/archive"));
+    register(1, BrokerFacts.withBucket(Features.supported(), "archive", "s3/archive"));
     assertEquals(List.of(), errors(commit(1, 10)));
-    register(2, BrokerBucket.addedTo(Features.supported(), "archive", "other/archive"));
+    register(2, BrokerFacts.withBucket(Features.supported(), "archive", "other/archive"));
     assertEquals(List.of(INVALID_CONFIG), errors(commit(2, 20)));
-    register(2, BrokerBucket.addedTo(Features.supported(), "s3:443/archive", "s3/archive"));
+    register(2, BrokerFacts.withBucket(Features.supported(), "s3:443/archive", "s3/archive"));
     assertEquals(List.of(), errors(commit(2, 20)));
   }
 
   @Test
   void noUploadIsCommittedWhileBrokersHaveDifferentBuckets() {
     create("t", ON);
-    register(2, BrokerBucket.addedTo(Features.supported(), "other"));
+    register(2, BrokerFacts.withBucket(Features.supported(), "other"));
     assertEquals(List.of(INVALID_CONFIG), errors(commit(1, 10), raise(3)));
     assertEquals(TierPointer.EMPTY.withStartAtLeast(3), pointer("t", 1));
-    register(1, BrokerBucket.addedTo(Features.supported(), "other"));
+    register(1, BrokerFacts.withBucket(Features.supported(), "other"));
     assertEquals(List.of(), errors(commit(1, 10)));
   }
 

@@ -14,7 +14,7 @@ import io.gofka.common.TopicRisk;
 import io.gofka.common.TopicRisks;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.command.RegisterBroker;
-import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
@@ -177,7 +177,7 @@ class TopicProtectionTest {
         Optional.empty(),
         List.of(),
         OptionalLong.empty(),
-        BrokerImage.withRetention(Features.supported(), BrokerConfig.of(settings)));
+        BrokerFacts.withRetention(Features.supported(), BrokerConfig.of(settings)));
   }
 
   @ParameterizedTest

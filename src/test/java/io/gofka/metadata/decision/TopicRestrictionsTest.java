@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.metadata.image.BrokerDirectories;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
@@ -179,7 +179,7 @@ class TopicRestrictionsTest {
   @Test
   void brokerWithoutAnOpenDirectoryKeepsItsReplicasAndGetsNoOthers() {
     registerSecond(
-        BrokerDirectories.addedTo(
+        BrokerFacts.withDirectories(
             Features.supported(), List.of("/a", "/b"), new CordonedDirs(List.of("/a"))));
     assertEquals(NONE, create(topic("t", 1, 2)));
     assertEquals(INVALID_REQUEST, set(ConfigResource.broker(2), "cordoned.log.dirs", "/c"));

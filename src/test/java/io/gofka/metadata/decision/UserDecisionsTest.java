@@ -22,6 +22,7 @@ import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.UserRemoval;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
@@ -222,9 +223,9 @@ class UserDecisionsTest {
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, error(() -> createToken("t", 0)));
   }
 
-  private void remove(String user, String asked) {
+  private void remove(String user, UserRemoval asked) {
     ScramCredentialDeletion deletion = delete(user, Scram.SHA_256.code());
-    deletion.unknownTaggedFields(GofkaField.of(asked));
+    deletion.unknownTaggedFields(GofkaField.USER_REMOVAL.of(asked));
     assertEquals(List.of(user + " NONE"), alter(List.of(deletion)));
   }
 
@@ -245,8 +246,8 @@ class UserDecisionsTest {
     }
     addToken("by-ann", "job", "ann");
 
-    remove("ann", "");
-    remove("bob", GofkaField.KEEP_GROUPS);
+    remove("ann", UserRemoval.LEAVE_GROUPS);
+    remove("bob", UserRemoval.KEEP_GROUPS);
     alter(List.of(delete("cem", Scram.SHA_256.code())));
 
     assertEquals(List.of(), ScramCredentialImage.users(image));
@@ -266,7 +267,7 @@ class UserDecisionsTest {
   void onlyTheLatestRemovalsAreKept() {
     for (int user = 0; user <= UserRemovals.MAX_ENDED_LOGINS; user++) {
       alter(List.of(), set("u" + user, 4096));
-      remove("u" + user, "");
+      remove("u" + user, UserRemoval.LEAVE_GROUPS);
     }
 
     assertEquals(UserRemovals.MAX_ENDED_LOGINS, EndedLogins.in(image).removals().size());

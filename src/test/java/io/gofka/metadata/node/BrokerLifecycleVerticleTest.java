@@ -21,6 +21,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -104,7 +105,7 @@ class BrokerLifecycleVerticleTest {
             Optional.empty(),
             List.of(),
             OptionalLong.empty(),
-            NO_LOGIN.addedTo(Map.of()));
+            BrokerFacts.withSecurity(Map.of(), NO_LOGIN));
     return new BrokerLifecycleVerticle(
         bus,
         command,
@@ -255,7 +256,7 @@ class BrokerLifecycleVerticleTest {
     assertEquals(OPEN, registrations.take().endpoints());
     RegisterBroker last = registrations.take();
     assertEquals(OPEN, last.endpoints());
-    assertEquals(locked.addedTo(Map.of()), last.features());
+    assertEquals(BrokerFacts.withSecurity(Map.of(), locked), last.features());
     assertEquals(OptionalLong.of(101), last.previousBrokerEpoch());
   }
 

@@ -7,7 +7,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.decision.InternalTopics;
-import io.gofka.metadata.image.BrokerDirectories;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -112,7 +112,7 @@ class InternalTopicGrowthTest {
             before.fenced(),
             before.inControlledShutdown(),
             before.logDirs(),
-            new TreeMap<>(BrokerDirectories.addedTo(Map.of(), List.of("/data"), cordoned))));
+            new TreeMap<>(BrokerFacts.withDirectories(Map.of(), List.of("/data"), cordoned))));
   }
 
   @Test

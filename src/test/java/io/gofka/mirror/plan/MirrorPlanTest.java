@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.AclImage;
-import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.VersionRange;
@@ -223,7 +223,7 @@ class MirrorPlanTest {
 
   @Test
   void tieringIsCopiedWithABucketAndNeverSwitchedOff() {
-    var features = BrokerBucket.addedTo(Features.supported(), "archive");
+    var features = BrokerFacts.withBucket(Features.supported(), "archive");
     both.apply(Images.broker(1, features), Images.broker(2, features));
     both.mirrored("t", 1, "remote.storage.enable=true", "local.retention.ms=1000");
     assertEquals("true", both.overrides("t").get("remote.storage.enable"));
@@ -386,7 +386,7 @@ class MirrorPlanTest {
 
   @Test
   void tieredCopyOfACompactedSourceBecomesUnsure() {
-    var features = BrokerBucket.addedTo(Features.supported(), "archive");
+    var features = BrokerFacts.withBucket(Features.supported(), "archive");
     both.apply(Images.broker(1, features), Images.broker(2, features));
     both.mirrored("t", 1, "remote.storage.enable=true");
     both.apply(new TieredTopicRecord().topicId(both.id("t")).folder("f"));

@@ -10,6 +10,7 @@ import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.decision.PartitionSweep;
 import io.gofka.metadata.decision.Steps;
 import io.gofka.metadata.image.BrokerDirectories;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -126,7 +127,7 @@ public final class ModelCluster {
                 rack,
                 List.of(),
                 cleanlyEndedEpoch,
-                BrokerDirectories.addedTo(
+                BrokerFacts.withDirectories(
                     Features.supported(), List.of(DIRECTORY), CordonedDirs.NONE))));
     setFenced(id, false);
   }

@@ -219,7 +219,7 @@ final class AdminRequests {
         .forEach(
             user ->
                 changes.add(
-                    GofkaField.isIn(user.unknownTaggedFields())
+                    GofkaField.USER_REMOVAL.in(user.unknownTaggedFields()).isPresent()
                         ? "remove " + user.name()
                         : "delete " + password(user.name(), user.mechanism())));
     return list(changes, change -> change);

@@ -14,6 +14,7 @@ import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.RegistryQuery;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
@@ -62,11 +63,11 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
       addBrokers(response, image, request.includeFencedBrokers(), context);
     }
     boolean asksForRegistry =
-        GofkaField.in(request.unknownTaggedFields())
+        GofkaField.REGISTRY_QUERY
+            .in(request.unknownTaggedFields())
             .filter(
                 asked ->
-                    !asked.equals(GofkaField.IF_USED)
-                        || image.topic(TopicImage.SCHEMAS).isPresent())
+                    asked == RegistryQuery.ALWAYS || image.topic(TopicImage.SCHEMAS).isPresent())
             .isPresent();
     return asksForRegistry
         ? addRegistry(response, context)
@@ -83,7 +84,9 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
         .map(
             url ->
                 Reply.of(
-                    url.map(GofkaField::of).map(response::unknownTaggedFields).orElse(response)));
+                    url.map(GofkaField.REGISTRY_URL::of)
+                        .map(response::unknownTaggedFields)
+                        .orElse(response)));
   }
 
   /** For a client on another machine, a loopback address would lead to another registry. */

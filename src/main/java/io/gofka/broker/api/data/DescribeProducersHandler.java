@@ -18,7 +18,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
-import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.DescribeProducersRequest;
 import io.gofka.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.gofka.protocol.message.DescribeProducersResponse;
@@ -47,13 +47,13 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     DescribeProducersResponse response = new DescribeProducersResponse();
     List<TopicIdPartition> questions = new ArrayList<>();
     List<PartitionResponse> awaiting = new ArrayList<>();
-    boolean isAsked = GofkaField.isIn(request.unknownTaggedFields());
+    boolean isAsked = Flag.ASKS_IF_MIRRORED.isIn(request.unknownTaggedFields());
     for (TopicRequest topic : request.topics()) {
       boolean allowed = broker.may(context, Operation.READ, ResourceType.TOPIC, topic.name());
       TopicResponse answer = new TopicResponse().name(topic.name());
       response.topics().add(answer);
       if (allowed && isAsked && image.mirrored(topic.name()).isPresent()) {
-        answer.unknownTaggedFields(GofkaField.of(""));
+        answer.unknownTaggedFields(Flag.IS_MIRRORED.fields());
       }
       for (int index : topic.partitionIndexes()) {
         PartitionResponse partAnswer = new PartitionResponse().partitionIndex(index);

@@ -15,6 +15,7 @@ import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -80,7 +81,8 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
             })
         .compose(
             done ->
-                request.groups().size() == 1 && GofkaField.isIn(request.unknownTaggedFields())
+                request.groups().size() == 1
+                        && Flag.ASKS_GROUP_HISTORY.isIn(request.unknownTaggedFields())
                     ? addHistory(response.groups().get(0), context)
                     : Future.succeededFuture())
         .map(done -> Reply.of(response));
@@ -101,7 +103,8 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                             topic ->
                                 broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic));
                 answer.unknownTaggedFields(
-                    GofkaField.of(HistoryJson.of(told.groupId(), story, namesTopics).encode()));
+                    GofkaField.GROUP_HISTORY.of(
+                        HistoryJson.of(told.groupId(), story, namesTopics).encode()));
               } else if (told.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
                 answer.errorCode(told.error().code());
               }

@@ -143,7 +143,9 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         partition.committedOffset(),
         partition.committedLeaderEpoch(),
         partition.committedMetadata() == null ? "" : partition.committedMetadata(),
-        sender.isMirror() ? GofkaField.in(partition.unknownTaggedFields()) : Optional.empty());
+        sender.isMirror()
+            ? GofkaField.REPLACED_OFFSET.in(partition.unknownTaggedFields())
+            : Optional.empty());
   }
 
   @Override

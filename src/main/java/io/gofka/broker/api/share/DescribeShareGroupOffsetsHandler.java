@@ -26,7 +26,7 @@ import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.GofkaField;
-import io.gofka.protocol.StoppedPartition;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic;
@@ -69,7 +69,8 @@ public final class DescribeShareGroupOffsetsHandler
   @Override
   public Future<Reply> handle(DescribeShareGroupOffsetsRequest request, RequestContext context) {
     GroupApis.require(GroupType.SHARE, broker);
-    if (request.groups().size() == 1 && GofkaField.isIn(request.unknownTaggedFields())) {
+    if (request.groups().size() == 1
+        && Flag.ASKS_STOPPED_PARTITIONS.isIn(request.unknownTaggedFields())) {
       return stopped(request.groups().get(0).groupId(), context);
     }
     DescribeShareGroupOffsetsResponse response = new DescribeShareGroupOffsetsResponse();
@@ -123,7 +124,7 @@ public final class DescribeShareGroupOffsetsHandler
                                 at.partition().topic()))
                     .limit(MAX_STOPPED)
                     .toList())
-        .map(stopped -> GofkaField.of(StoppedPartition.text(stopped)))
+        .map(GofkaField.STOPPED_PARTITIONS::of)
         .map(field -> Reply.of(new DescribeShareGroupOffsetsResponse().unknownTaggedFields(field)));
   }
 

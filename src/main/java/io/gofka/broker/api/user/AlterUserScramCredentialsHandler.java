@@ -42,8 +42,9 @@ final class AlterUserScramCredentialsHandler
       upsertion.salt(copy(upsertion.salt())).saltedPassword(copy(upsertion.saltedPassword()));
     }
     for (ScramCredentialDeletion deletion : request.deletions()) {
-      GofkaField.in(deletion.unknownTaggedFields())
-          .map(GofkaField::of)
+      GofkaField.USER_REMOVAL
+          .in(deletion.unknownTaggedFields())
+          .map(GofkaField.USER_REMOVAL::of)
           .ifPresent(deletion::unknownTaggedFields);
     }
     return broker

@@ -4,7 +4,6 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Lineage;
@@ -135,7 +134,7 @@ final class RoundsShell {
     return calls
         .image()
         .broker(brokerId)
-        .flatMap(broker -> BrokerBucket.resolvedIn(broker.features()))
+        .flatMap(broker -> broker.facts().bucket())
         .orElseThrow(
             () ->
                 new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "this broker is not registered"));

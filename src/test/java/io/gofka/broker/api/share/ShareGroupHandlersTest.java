@@ -20,6 +20,7 @@ import io.gofka.coordinator.share.state.StateResult;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.StoppedPartition;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
@@ -165,7 +166,7 @@ class ShareGroupHandlersTest extends GroupBroker {
     var request =
         new DescribeShareGroupOffsetsRequest()
             .groups(List.of(new DescribeShareGroupOffsetsRequestGroup().groupId("g")))
-            .unknownTaggedFields(GofkaField.question());
+            .unknownTaggedFields(Flag.ASKS_STOPPED_PARTITIONS.fields());
     var handler =
         new DescribeShareGroupOffsetsHandler(
             broker.context.withAuthorizer(
@@ -177,7 +178,7 @@ class ShareGroupHandlersTest extends GroupBroker {
 
     assertEquals(
         List.of(visible),
-        StoppedPartition.parse(GofkaField.in(answer.unknownTaggedFields()).orElseThrow()));
+        GofkaField.STOPPED_PARTITIONS.in(answer.unknownTaggedFields()).orElseThrow());
   }
 
   @Test

@@ -13,7 +13,7 @@ import io.gofka.log.tier.format.PieceOrigin;
 import io.gofka.metadata.command.CommandLookup;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MetadataDecisions;
-import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.PartitionImage;
@@ -161,7 +161,10 @@ final class BucketCluster {
   void register(int id, String location, Map<String, VersionRange> features) {
     commit(
         Images.apply(
-            image, Images.broker(id, DELAY.addedTo(BrokerBucket.addedTo(features, location)))));
+            image,
+            Images.broker(
+                id,
+                BrokerFacts.withDeleteDelay(BrokerFacts.withBucket(features, location), DELAY))));
     restart(id);
   }
 

@@ -96,8 +96,8 @@ public final class CommandConfig {
         .anyMatch(
             name ->
                 name.matches(".*\\.(password|secret|key|jaas.config)")
-                    || RegistryLogin.isSecret(name, values.get(name))
-                    || ConnectLogin.isSecret(name, values.get(name)));
+                    || RegistryLogin.REST.isSecret(name, values.get(name))
+                    || ConnectLogin.REST.isSecret(name, values.get(name)));
   }
 
   Map<String, String> values() {

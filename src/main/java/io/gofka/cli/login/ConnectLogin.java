@@ -1,8 +1,8 @@
 package io.gofka.cli.login;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.tools.connect.ConnectAddress;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +33,11 @@ public final class ConnectLogin {
   private static final List<String> KEYS =
       List.of(URL_KEY, USER_KEY, TOKEN_KEY, CA_KEY, CERTIFICATE_KEY);
 
+  static final RestLogin REST =
+      new RestLogin(
+          new RestLogin.Options(URL, USER, PASSWORD_FILE, PASSWORD_VARIABLE, TOKEN_FILE),
+          new RestLogin.Keys(URL_KEY, USER_KEY, TOKEN_KEY));
+
   @Option(
       names = URL,
       paramLabel = "URL",
@@ -61,24 +66,13 @@ public final class ConnectLogin {
       description = "Client certificate for the workers, with its key (PEM).")
   private String certificate;
 
-  static boolean isSecret(String property, String value) {
-    return property.equals(URL_KEY)
-        ? value.contains("@")
-        : property.equals(USER_KEY) || property.equals(TOKEN_KEY);
-  }
-
   /** The values of the options. */
   public static final class Given {
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, String> values;
 
     /** May ask for the password. */
     Given(LoginOptions.Given all) {
-      Optional<String> named = all.value(URL);
-      Map<String, String> ofFile = all.config().values();
-      if (named.isEmpty() || named.get().equals(ofFile.get(URL_KEY))) {
-        values.putAll(ofFile);
-      }
-      named.ifPresent(given -> values.put(URL_KEY, given));
+      values = REST.forUrl(all);
       all.value(CA).ifPresent(file -> values.put(CA_KEY, absolute(file)));
       all.value(CERTIFICATE).ifPresent(file -> values.put(CERTIFICATE_KEY, absolute(file)));
       if (values.containsKey(URL_KEY)) {
@@ -97,20 +91,13 @@ public final class ConnectLogin {
     }
 
     private void readLogin(LoginOptions.Given all) {
-      Optional<String> user = all.value(USER);
-      Optional<String> tokenFile = all.value(TOKEN_FILE);
-      if (user.isPresent() && tokenFile.isPresent()) {
+      if (all.value(USER).isPresent() && all.value(TOKEN_FILE).isPresent()) {
         throw new IllegalArgumentException("Give either " + USER + " or " + TOKEN_FILE);
       }
-      if (user.isPresent()) {
-        String password = all.password(user.get(), PASSWORD_FILE, PASSWORD_VARIABLE);
-        values.remove(TOKEN_KEY);
-        values.put(USER_KEY, user.get() + ":" + password);
-      } else if (all.value(PASSWORD_FILE).isPresent()) {
-        throw new IllegalArgumentException(PASSWORD_FILE + " needs " + USER);
-      } else if (tokenFile.isPresent()) {
-        values.remove(USER_KEY);
-        values.put(TOKEN_KEY, Passwords.of(Path.of(tokenFile.get())));
+      Map<String, String> login = REST.logins(all);
+      if (!login.isEmpty()) {
+        List.of(USER_KEY, TOKEN_KEY).forEach(values::remove);
+        values.putAll(login);
       }
     }
 
@@ -125,15 +112,11 @@ public final class ConnectLogin {
       if (!values.containsKey(URL_KEY)) {
         return Optional.empty();
       }
-      ConnectAddress address = ConnectAddress.of(values.get(URL_KEY));
-      if (values.containsKey(TOKEN_KEY)) {
-        address = address.withToken(values.get(TOKEN_KEY));
-      } else if (values.containsKey(USER_KEY)) {
-        String[] both = values.get(USER_KEY).split(":", 2);
-        address = address.withLogin(both[0], both.length > 1 ? both[1] : "");
-      }
+      RestAddress address = ConnectAddress.of(values.get(URL_KEY)).rest();
+      address = REST.withLogin(address, values).orElse(address);
       address = readable(CA_KEY).map(address::withCa).orElse(address);
-      return Optional.of(readable(CERTIFICATE_KEY).map(address::withCertificate).orElse(address));
+      address = readable(CERTIFICATE_KEY).map(address::withCertificate).orElse(address);
+      return Optional.of(new ConnectAddress(address));
     }
 
     private Optional<Path> readable(String key) {

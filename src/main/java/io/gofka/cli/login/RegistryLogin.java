@@ -5,12 +5,12 @@ import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.SslProperties;
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +43,11 @@ public final class RegistryLogin {
   private static final String TLS_PREFIX = "schema.registry.";
   private static final String CA_KEY = TLS_PREFIX + "ssl.truststore.location";
 
+  static final RestLogin REST =
+      new RestLogin(
+          new RestLogin.Options(URL, USER, PASSWORD_FILE, PASSWORD_VARIABLE, TOKEN_FILE),
+          new RestLogin.Keys(URL_KEY, USER_KEY, TOKEN_KEY));
+
   @Option(
       names = URL,
       paramLabel = "URL",
@@ -70,24 +75,13 @@ public final class RegistryLogin {
   @Option(names = CA, paramLabel = "FILE", description = "Trust this CA for the registry (PEM).")
   private String ca;
 
-  static boolean isSecret(String property, String value) {
-    return property.equals(URL_KEY)
-        ? value.contains("@")
-        : property.equals(USER_KEY) || property.equals(TOKEN_KEY);
-  }
-
   /** The values of the options. */
   public static final class Given {
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, String> values;
 
     /** May ask for the password. */
     Given(LoginOptions.Given all) {
-      Optional<String> named = all.value(URL);
-      Map<String, String> ofFile = all.config().values();
-      if (named.isEmpty() || named.get().equals(ofFile.get(URL_KEY))) {
-        values.putAll(ofFile);
-      }
-      named.ifPresent(given -> values.put(URL_KEY, given));
+      values = REST.forUrl(all);
       all.value(CA).ifPresent(file -> values.put(CA_KEY, Path.of(file).toAbsolutePath() + ""));
       Map<String, String> login = login(all);
       if (!login.isEmpty()) {
@@ -101,17 +95,10 @@ public final class RegistryLogin {
     }
 
     private static Map<String, String> login(LoginOptions.Given all) {
-      Map<String, String> login = new HashMap<>();
+      Map<String, String> login = REST.logins(all);
       all.value(SAME_LOGIN)
           .filter(text -> text.matches("(?i)true|yes|on|1"))
           .ifPresent(text -> login.put(SAME_LOGIN_KEY, "true"));
-      all.value(TOKEN_FILE).ifPresent(file -> login.put(TOKEN_KEY, Passwords.of(Path.of(file))));
-      if (all.value(USER).isPresent()) {
-        String name = all.value(USER).get();
-        login.put(USER_KEY, name + ":" + all.password(name, PASSWORD_FILE, PASSWORD_VARIABLE));
-      } else if (all.value(PASSWORD_FILE).isPresent()) {
-        throw new IllegalArgumentException(PASSWORD_FILE + " needs " + USER);
-      }
       if (login.size() > 1) {
         throw new IllegalArgumentException(
             "Give only one of %s, %s and %s".formatted(SAME_LOGIN, USER, TOKEN_FILE));
@@ -135,14 +122,12 @@ public final class RegistryLogin {
     /**
      * @param at {@link #url}, or that of the cluster's own
      */
-    public RegistryAddress address(String at, Supplier<ClientSecurity> cluster) {
-      RegistryAddress address = RegistryAddress.of(at);
+    public RestAddress address(String at, Supplier<ClientSecurity> cluster) {
+      RestAddress address = RegistryAddress.of(at);
       boolean isSame = Boolean.parseBoolean(values.get(SAME_LOGIN_KEY));
-      if (values.containsKey(TOKEN_KEY)) {
-        address = address.withToken(values.get(TOKEN_KEY));
-      } else if (values.containsKey(USER_KEY)) {
-        String[] both = values.get(USER_KEY).split(":", 2);
-        address = address.withLogin(both[0], both.length > 1 ? both[1] : "");
+      Optional<RestAddress> withOwnLogin = REST.withLogin(address, values);
+      if (withOwnLogin.isPresent()) {
+        address = withOwnLogin.get();
       } else if (isSame && cluster.get().login().isPresent() && isSafe(address)) {
         address = address.withAuthorization(authorization(cluster.get().login().get()));
       }
@@ -170,7 +155,7 @@ public final class RegistryLogin {
     }
 
     /** Nodes refuse a password that comes over plain HTTP from another machine. */
-    private static boolean isSafe(RegistryAddress address) {
+    private static boolean isSafe(RestAddress address) {
       return address.servers().stream()
           .map(server -> URI.create(server.url()))
           .allMatch(SafeUrls::isSafe);

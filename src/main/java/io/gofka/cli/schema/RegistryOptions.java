@@ -6,9 +6,9 @@ import io.gofka.cli.chaos.PageAddress;
 import io.gofka.cli.login.RegistryLogin;
 import io.gofka.client.Gofka;
 import io.gofka.common.Clock;
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
-import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
@@ -75,7 +75,7 @@ public final class RegistryOptions {
     return top.replaceFirst("/+$", "") + "/registry";
   }
 
-  private static RegistryAddress address(ClientConnection connection, String url) {
+  private static RestAddress address(ClientConnection connection, String url) {
     return connection
         .registry()
         .address(url, connection::security)

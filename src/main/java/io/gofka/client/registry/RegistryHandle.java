@@ -4,6 +4,7 @@ import io.gofka.client.SchemaRegistry;
 import io.gofka.client.connection.Login;
 import io.gofka.client.security.Secrets;
 import io.gofka.client.value.OwnTypes;
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.rest.RegistryAddress;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
@@ -24,16 +25,16 @@ public final class RegistryHandle implements SchemaRegistry {
   private static final long DEFAULT_TIMEOUT_MS = 10_000;
   private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
-  private final Optional<RegistryAddress> address;
+  private final Optional<RestAddress> address;
   private final Schemas schemas;
 
-  private RegistryHandle(Optional<RegistryAddress> address) {
+  private RegistryHandle(Optional<RestAddress> address) {
     this.address = address;
     this.schemas = address.<Schemas>map(RemoteSchemas::new).orElseGet(MemorySchemas::new);
   }
 
   public static SchemaRegistry at(String urls) {
-    RegistryAddress given = RegistryAddress.of(Objects.requireNonNull(urls, "urls"));
+    RestAddress given = RegistryAddress.of(Objects.requireNonNull(urls, "urls"));
     return new RegistryHandle(Optional.of(given.withTimeoutMs(DEFAULT_TIMEOUT_MS)));
   }
 
@@ -48,7 +49,7 @@ public final class RegistryHandle implements SchemaRegistry {
     throw OwnTypes.refuse("SchemaRegistry", "SchemaRegistry.at");
   }
 
-  private SchemaRegistry with(UnaryOperator<RegistryAddress> change) {
+  private SchemaRegistry with(UnaryOperator<RestAddress> change) {
     return address.isEmpty() ? this : new RegistryHandle(address.map(change));
   }
 
@@ -101,6 +102,6 @@ public final class RegistryHandle implements SchemaRegistry {
 
   @Override
   public String toString() {
-    return address.map(RegistryAddress::toString).orElse("a schema registry in memory");
+    return address.map(RestAddress::toString).orElse("a schema registry in memory");
   }
 }

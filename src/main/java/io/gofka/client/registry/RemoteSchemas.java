@@ -3,6 +3,7 @@ package io.gofka.client.registry;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.common.Clock;
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.Reference;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
@@ -12,7 +13,6 @@ import io.gofka.schema.SchemaCache.Entry;
 import io.gofka.schema.SchemaId;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
-import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -55,12 +55,12 @@ final class RemoteSchemas implements Schemas {
           RegistryException.INVALID_SCHEMA,
           RegistryException.INVALID_SUBJECT);
 
-  private final RegistryAddress address;
+  private final RestAddress address;
   private Vertx vertx;
   private SchemaCache cache;
   private boolean isClosed;
 
-  RemoteSchemas(RegistryAddress address) {
+  RemoteSchemas(RestAddress address) {
     this.address = address;
   }
 

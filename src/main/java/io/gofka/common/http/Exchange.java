@@ -9,7 +9,6 @@ import io.gofka.common.tls.FileTls;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -48,8 +47,7 @@ final class Exchange {
   private final Jdk jdk;
   private final HostNames names;
 
-  private final Promise<Integer> status = Promise.promise();
-  private final Buffer body = Buffer.buffer();
+  private final Promise<HttpAnswer> answer = Promise.promise();
   private final Map<Route, Throwable> failures = new HashMap<>();
   private Optional<Route> used = Optional.empty();
   private int tried;
@@ -77,13 +75,16 @@ final class Exchange {
     after(limits.totalMs(), this::giveUp);
     after(HEAD_START_MS, this::tryNextRoute);
     tryNextRoute();
-    return status
+    return answer
         .future()
         .andThen(done -> client.close())
         .compose(
-            code ->
+            whole ->
                 vertx.executeBlocking(
-                    () -> new IssuerAnswer(code, IssuerAnswer.parse(body.getBytes())), false));
+                    () ->
+                        new IssuerAnswer(
+                            whole.status(), IssuerAnswer.parse(whole.body().getBytes())),
+                    false));
   }
 
   /** The route on which the request was sent. */
@@ -93,11 +94,11 @@ final class Exchange {
 
   private void after(long ms, Runnable action) {
     long timer = vertx.setTimer(ms, due -> action.run());
-    status.future().onComplete(done -> vertx.cancelTimer(timer));
+    answer.future().onComplete(done -> vertx.cancelTimer(timer));
   }
 
   private boolean needsConnection() {
-    return used.isEmpty() && !status.future().isComplete();
+    return used.isEmpty() && !answer.future().isComplete();
   }
 
   private void tryNextRoute() {
@@ -125,13 +126,13 @@ final class Exchange {
 
   private void connectByJdk(Route route) {
     JdkRequest open = new JdkRequest(request, route, jdk.tls(), jdk.use() == JdkUse.ALWAYS, limits);
-    status.future().onComplete(done -> open.close());
+    answer.future().onComplete(done -> open.close());
     onLoop(open.connect())
         .onComplete(
             connected -> {
               if (needsConnection()) {
                 use(route);
-                onLoop(open.send()).onComplete(this::read, status::tryFail);
+                onLoop(open.send()).onComplete(this::onJdkAnswer, answer::tryFail);
               }
             },
             cause -> onFailed(route, cause));
@@ -184,7 +185,7 @@ final class Exchange {
         .form()
         .map(open::send)
         .orElseGet(open::send)
-        .onComplete(response -> read(route, response), status::tryFail);
+        .onComplete(response -> read(route, response), answer::tryFail);
   }
 
   private void read(Route route, HttpClientResponse response) {
@@ -195,24 +196,21 @@ final class Exchange {
       connectByJdk(route);
       return;
     }
-    response
-        .exceptionHandler(status::tryFail)
-        .endHandler(end -> status.tryComplete(response.statusCode()))
-        .handler(this::append);
+    HttpAnswer.read(response, limits.maxBytes(), this::tooLarge)
+        .onComplete(answer::tryComplete, answer::tryFail);
   }
 
-  private void read(JdkRequest.Response response) {
-    append(response.body());
-    status.tryComplete(response.status());
-  }
-
-  private void append(Buffer part) {
-    if (body.length() + (long) part.length() > limits.maxBytes()) {
-      String reason = "it answers with more than " + limits.maxBytes() + " bytes";
-      status.tryFail(new IssuerFailure(Kind.TOO_LARGE, reason, false));
+  private void onJdkAnswer(HttpAnswer whole) {
+    if (whole.body().length() > limits.maxBytes()) {
+      answer.tryFail(tooLarge());
     } else {
-      body.appendBuffer(part);
+      answer.tryComplete(whole);
     }
+  }
+
+  private IssuerFailure tooLarge() {
+    String reason = "it answers with more than " + limits.maxBytes() + " bytes";
+    return new IssuerFailure(Kind.TOO_LARGE, reason, false);
   }
 
   private void onFailed(Route route, Throwable cause) {
@@ -225,7 +223,7 @@ final class Exchange {
   }
 
   private void giveUp() {
-    status.tryFail(
+    answer.tryFail(
         routes.stream().limit(tried).map(this::failure).reduce(IssuerFailure::and).orElseThrow());
   }
 

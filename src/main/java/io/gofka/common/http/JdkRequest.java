@@ -25,19 +25,15 @@ import javax.net.ssl.SSLContext;
  * Negotiate. The JDK may send a request twice. It blocks, so the request has a thread of its own.
  */
 final class JdkRequest {
-  /**
-   * @param body cut off soon after the limit
-   */
-  record Response(int status, Buffer body) {}
-
   private final IssuerRequest request;
+
   private final Route route;
   private final Optional<FileTls> tls;
   private final boolean usesDefaults;
   private final IssuerHttp.Limits limits;
   private final CompletableFuture<Void> connected = new CompletableFuture<>();
   private final CompletableFuture<Boolean> maySend = new CompletableFuture<>();
-  private final CompletableFuture<Response> response = new CompletableFuture<>();
+  private final CompletableFuture<HttpAnswer> response = new CompletableFuture<>();
 
   /**
    * @param tls empty for the JVM's trust store
@@ -65,7 +61,7 @@ final class JdkRequest {
     return connected;
   }
 
-  CompletionStage<Response> send() {
+  CompletionStage<HttpAnswer> send() {
     maySend.complete(true);
     return response;
   }
@@ -134,7 +130,8 @@ final class JdkRequest {
     };
   }
 
-  private Response exchange(HttpURLConnection http) throws IOException {
+  /** Cuts the body off soon after the limit. */
+  private HttpAnswer exchange(HttpURLConnection http) throws IOException {
     if (request.form().isPresent()) {
       http.getOutputStream().write(request.form().get().getBytes(UTF_8));
     }
@@ -150,6 +147,6 @@ final class JdkRequest {
         body.appendBytes(part, 0, length);
       }
     }
-    return new Response(status, body);
+    return new HttpAnswer(status, body);
   }
 }

@@ -2,7 +2,9 @@
  * HTTP to servers outside of the cluster. {@link io.gofka.common.http.IssuerHttp} sends all
  * requests to an identity provider: for nodes, the command line and the client. {@link
  * io.gofka.common.http.Routes} chooses between a direct connection and a proxy. {@link
- * io.gofka.common.http.HttpProxy} reads the proxy's settings, also for the bucket.
+ * io.gofka.common.http.HttpProxy} reads the proxy's settings, also for the bucket. {@link
+ * io.gofka.common.http.RestConnection} sends the requests to a schema registry and to the workers
+ * of Kafka Connect.
  *
  * <h2>Routes to an identity provider</h2>
  *

@@ -1,7 +1,7 @@
 package io.gofka.dashboard.registry;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.Registry;
-import io.gofka.schema.rest.RegistryAddress;
 import java.util.Optional;
 
 /**
@@ -12,4 +12,4 @@ import java.util.Optional;
  * @param changes whether the REST API takes changes
  */
 public record RegistrySettings(
-    Optional<Registry> own, Optional<RegistryAddress> other, boolean changes) {}
+    Optional<Registry> own, Optional<RestAddress> other, boolean changes) {}

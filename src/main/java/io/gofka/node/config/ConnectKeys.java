@@ -2,25 +2,25 @@ package io.gofka.node.config;
 
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeySection;
 import io.gofka.tools.connect.ConnectAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The settings for the workers of Kafka Connect. They belong to {@link NodeKeys#ALL}. */
 public final class ConnectKeys {
   static final KeySection KEYS = new KeySection("Kafka Connect");
 
-  static final ConfigKey<ConnectAddress> URL =
+  static final ConfigKey<RestAddress> URL =
       KEYS.add(
           ofForm(
               "visualizer.connect.url",
               null,
               "a list of URLs such as https://user:password@host:8083",
-              text -> ConnectAddress.of(text)),
+              text -> ConnectAddress.of(text).rest()),
           "The workers of one Connect cluster, for the dashboard and the metrics. The URLs may have"
               + " a path, and a user and password.");
   static final ConfigKey<String> USER =
@@ -43,34 +43,18 @@ public final class ConnectKeys {
           NodeKeyForms.ofPath("visualizer.connect.cert"),
           "PEM file with a client certificate for the workers, and its key.");
 
+  private static final RestKeys REST = new RestKeys(URL, USER, PASSWORD, TOKEN, CA);
+
   private ConnectKeys() {}
 
   public static Optional<ConnectAddress> workers(NodeConfig config) {
-    if (config.find(URL).isEmpty()) {
-      return Optional.empty();
-    }
-    ConnectAddress address = config.get(URL);
-    if (config.find(USER).isPresent()) {
-      address = address.withLogin(config.get(USER), config.find(PASSWORD).orElse(""));
-    }
-    address = config.find(TOKEN).map(address::withToken).orElse(address);
-    address = config.find(CA).map(address::withCa).orElse(address);
-    return Optional.of(config.find(CERTIFICATE).map(address::withCertificate).orElse(address));
+    return REST.address(config)
+        .map(at -> config.find(CERTIFICATE).map(at::withCertificate).orElse(at))
+        .map(ConnectAddress::new);
   }
 
   /** Settings that would have no effect. */
   static List<Mistake> check(NodeValues values) {
-    if (values.isSet(TOKEN.name()) && values.isSet(USER.name())) {
-      return List.of(
-          Mistake.refused(values.setting(TOKEN.name()), "", USER.name() + " is set too"));
-    }
-    return Stream.of(
-            RegistryKeys.needs(values, USER, URL),
-            RegistryKeys.needs(values, PASSWORD, USER),
-            RegistryKeys.needs(values, TOKEN, URL),
-            RegistryKeys.needs(values, CA, URL),
-            RegistryKeys.needs(values, CERTIFICATE, URL))
-        .flatMap(Optional::stream)
-        .toList();
+    return REST.check(values, CERTIFICATE);
   }
 }

@@ -4,14 +4,13 @@ import static io.gofka.node.config.NodeKeyForms.ofPort;
 import static io.gofka.node.config.NodeKeyForms.ofSwitch;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeySection;
 import io.gofka.schema.rest.RegistryAddress;
-import io.vertx.core.net.PemTrustOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The settings for schema registries. They belong to {@link NodeKeys#ALL}. */
 public final class RegistryKeys {
@@ -31,7 +30,7 @@ public final class RegistryKeys {
               + " takes them from everybody who can connect. Default: as http.commands, which always"
               + " decides for the dashboard.");
 
-  static final ConfigKey<RegistryAddress> URL =
+  static final ConfigKey<RestAddress> URL =
       KEYS.add(
           ofForm(
               "visualizer.registry.url",
@@ -60,39 +59,17 @@ public final class RegistryKeys {
           "PEM file with the CAs that sign that registry's certificate. Default: those that the JVM"
               + " trusts.");
 
+  private static final RestKeys REST = new RestKeys(URL, USER, PASSWORD, TOKEN, CA);
+
   private RegistryKeys() {}
 
   /** The registry that the dashboard uses instead of the cluster's own. */
-  public static Optional<RegistryAddress> other(NodeConfig config) {
-    if (config.find(URL).isEmpty()) {
-      return Optional.empty();
-    }
-    RegistryAddress address = config.get(URL);
-    if (config.find(USER).isPresent()) {
-      address = address.withLogin(config.get(USER), config.find(PASSWORD).orElse(""));
-    }
-    if (config.find(CA).isPresent()) {
-      address = address.withTrust(new PemTrustOptions().addCertPath(config.get(CA).toString()));
-    }
-    return Optional.of(config.find(TOKEN).map(address::withToken).orElse(address));
+  public static Optional<RestAddress> other(NodeConfig config) {
+    return REST.address(config);
   }
 
   /** Settings that would have no effect. */
   static List<Mistake> check(NodeValues values) {
-    Stream<Optional<Mistake>> lacking =
-        Stream.of(
-            needs(values, USER, URL),
-            needs(values, PASSWORD, USER),
-            needs(values, TOKEN, URL),
-            needs(values, CA, URL));
-    return values.isSet(TOKEN.name()) && values.isSet(USER.name())
-        ? List.of(Mistake.refused(values.setting(TOKEN.name()), "", USER.name() + " is set too"))
-        : lacking.flatMap(Optional::stream).toList();
-  }
-
-  static Optional<Mistake> needs(NodeValues values, ConfigKey<?> key, ConfigKey<?> other) {
-    return values.isSet(key.name()) && !values.isSet(other.name())
-        ? Optional.of(Mistake.needs(values.setting(key.name()), other))
-        : Optional.empty();
+    return REST.check(values);
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.schema.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
@@ -45,7 +46,7 @@ public final class RemoteRegistry implements Registry {
 
   private final Transport connection;
 
-  public RemoteRegistry(Vertx vertx, RegistryAddress address) {
+  public RemoteRegistry(Vertx vertx, RestAddress address) {
     this(new RegistryConnection(vertx, address));
   }
 

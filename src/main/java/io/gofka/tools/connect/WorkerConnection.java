@@ -4,27 +4,21 @@ import io.gofka.common.Clock;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.TlsFailure;
 import io.gofka.common.Words;
-import io.gofka.common.internals.Contexts;
-import io.gofka.schema.rest.RegistryAddress.Server;
+import io.gofka.common.http.HttpAnswer;
+import io.gofka.common.http.RestAddress.Server;
+import io.gofka.common.http.RestConnection;
+import io.gofka.common.http.RestConnection.Attempt;
+import io.gofka.common.http.RestConnection.Limits;
 import io.gofka.tools.connect.ConnectException.Kind;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Sends a request to the worker that answered last, and to the other workers while that is safe.
@@ -32,13 +26,9 @@ import java.util.function.Supplier;
  * answer names. Futures complete on the caller's context, with JSON or a {@link ConnectException}.
  */
 final class WorkerConnection {
-  private static final int MAX_ANSWER_BYTES = 32 << 20;
-  private static final int MAX_CONNECTIONS = 8;
-  private static final int MAX_WAITING = 1_000;
+  private static final Limits LIMITS =
+      new Limits(32, 1_000, HttpClientOptions.DEFAULT_CONNECT_TIMEOUT);
   private static final int REBALANCE_PAUSE_MS = 250;
-
-  /** Shorter than the time after which a worker closes an idle connection. */
-  private static final int KEEP_ALIVE_SECONDS = 20;
 
   /**
    * @param changes whether it must not be sent again while its outcome is unknown
@@ -67,24 +57,16 @@ final class WorkerConnection {
     }
   }
 
-  private record Answer(int status, Buffer body) {}
-
   private final Vertx vertx;
   private final ConnectAddress address;
   private final List<Server> workers;
-
-  /** Of its own, because a client is closed with the verticle that has created it. */
-  private final Context loop;
-
-  private HttpClient client;
-  private volatile int preferred;
-  private boolean closed;
+  private final RestConnection rest;
 
   WorkerConnection(Vertx vertx, ConnectAddress address) {
     this.vertx = vertx;
     this.address = address;
     this.workers = address.rest().servers();
-    this.loop = Contexts.create(vertx);
+    this.rest = new RestConnection(vertx, address.rest(), LIMITS);
   }
 
   List<String> urls() {
@@ -93,140 +75,82 @@ final class WorkerConnection {
 
   /** The next requests go to this worker first. */
   void prefer(int worker) {
-    preferred = worker;
+    rest.prefer(workers.get(worker));
   }
 
   /** Waits for the end of a rebalance, at most for the timeout. */
   Future<Object> send(Request request) {
     long limitMs = address.rest().timeoutMs();
     long deadlineMs = Clock.SYSTEM.nowMs() + limitMs;
-    return onLoop(() -> send(request, preferred, workers.size(), limitMs, deadlineMs));
+    return send(request, limitMs, deadlineMs);
   }
 
   /** Asks one worker once, and waits only a short time. */
   Future<Object> probe(int worker, String path) {
-    return onLoop(() -> attempt(workers.get(worker), Request.get(path), address.patienceMs()));
+    return rest.onLoop(() -> ask(workers.get(worker), Request.get(path), address.patienceMs()));
   }
 
   /** Waits only a short time for each worker, and not for the end of a rebalance. */
   Future<Object> probe(Request request) {
-    return onLoop(
-        () -> send(request, preferred, workers.size(), address.patienceMs(), Long.MIN_VALUE));
-  }
-
-  private <T> Future<T> onLoop(Supplier<Future<T>> action) {
-    Promise<T> answer = Contexts.callersPromise();
-    loop.runOnContext(now -> action.get().onComplete(answer));
-    return answer.future();
+    return send(request, address.patienceMs(), Long.MIN_VALUE);
   }
 
   /**
    * @param limitMs for each answer
    * @param deadlineMs for the end of a rebalance
    */
-  private Future<Object> send(
-      Request request, int worker, int attempts, long limitMs, long deadlineMs) {
-    return attempt(workers.get(worker), request, limitMs)
-        .onSuccess(answer -> preferred = worker)
-        .recover(
-            cause -> {
-              if (ConnectException.is(cause, Kind.REBALANCING)
-                  && Clock.SYSTEM.nowMs() + REBALANCE_PAUSE_MS < deadlineMs) {
-                return vertx
-                    .timer(REBALANCE_PAUSE_MS)
-                    .compose(paused -> send(request, worker, attempts, limitMs, deadlineMs));
-              }
-              boolean isRepeatable =
-                  ConnectException.is(cause, Kind.UNREACHABLE)
-                      || (ConnectException.is(cause, Kind.NO_ANSWER) && !request.changes());
-              return isRepeatable && attempts > 1
-                  ? send(request, (worker + 1) % workers.size(), attempts - 1, limitMs, deadlineMs)
-                  : Future.failedFuture(cause);
-            });
+  private Future<Object> send(Request request, long limitMs, long deadlineMs) {
+    return rest.send(
+        worker ->
+            new Attempt<>(
+                askAfterRebalance(worker, request, limitMs, deadlineMs),
+                cause ->
+                    ConnectException.is(cause, Kind.UNREACHABLE)
+                        || (ConnectException.is(cause, Kind.NO_ANSWER) && !request.changes())));
   }
 
-  private Future<Object> attempt(Server worker, Request request, long limitMs) {
-    return authorization(worker)
-        .compose(login -> client().request(options(worker, request, login)))
+  private Future<Object> askAfterRebalance(
+      Server worker, Request request, long limitMs, long deadlineMs) {
+    return ask(worker, request, limitMs)
+        .recover(
+            cause ->
+                ConnectException.is(cause, Kind.REBALANCING)
+                        && Clock.SYSTEM.nowMs() + REBALANCE_PAUSE_MS < deadlineMs
+                    ? vertx
+                        .timer(REBALANCE_PAUSE_MS)
+                        .compose(_ -> askAfterRebalance(worker, request, limitMs, deadlineMs))
+                    : Future.failedFuture(cause));
+  }
+
+  private Future<Object> ask(Server worker, Request request, long limitMs) {
+    return rest.options(worker, request.method(), request.path())
+        .compose(options -> rest.open(complete(options)))
         .recover(cause -> Future.failedFuture(unreachable(worker, cause)))
         .compose(open -> exchange(worker, open, request, limitMs))
         // An answer may have megabytes, and this loop also serves others.
-        .compose(answer -> loop.executeBlocking(() -> json(worker, request, answer), false));
+        .compose(answer -> rest.offLoop(() -> json(worker, request, answer)));
   }
 
-  private Future<Optional<String>> authorization(Server worker) {
-    return worker
-        .authorization()
-        .map(header -> Future.fromCompletionStage(header.get(), loop).map(Optional::of))
-        .orElse(Future.succeededFuture(Optional.empty()));
+  private RequestOptions complete(RequestOptions options) {
+    return options
+        .setConnectTimeout(address.patienceMs())
+        .putHeader("Accept", "application/json")
+        .putHeader("Content-Type", "application/json");
   }
 
-  private HttpClient client() {
-    if (closed) {
-      throw new IllegalStateException("its client is closed");
-    }
-    if (client == null) {
-      var options = new HttpClientOptions().setKeepAliveTimeout(KEEP_ALIVE_SECONDS);
-      address.rest().trust().ifPresent(options::setTrustOptions);
-      address.identity().ifPresent(options::setKeyCertOptions);
-      var pool = new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS);
-      client = vertx.createHttpClient(options, pool.setMaxWaitQueueSize(MAX_WAITING));
-    }
-    return client;
-  }
-
-  private RequestOptions options(Server worker, Request request, Optional<String> login) {
-    RequestOptions options =
-        new RequestOptions()
-            .setMethod(request.method())
-            .setAbsoluteURI(worker.url() + request.path())
-            .setFollowRedirects(false)
-            .setConnectTimeout(address.patienceMs())
-            .putHeader("Accept", "application/json")
-            .putHeader("Content-Type", "application/json");
-    login.ifPresent(header -> options.putHeader("Authorization", header));
-    return options;
-  }
-
-  private Future<Answer> exchange(
+  private Future<HttpAnswer> exchange(
       Server worker, HttpClientRequest open, Request request, long limitMs) {
-    Future<HttpClientResponse> response =
-        request.body().map(body -> open.send(body.toBuffer())).orElseGet(open::send);
-    return Contexts.timeout(response.compose(WorkerConnection::whole), limitMs)
+    return rest.exchange(open, request.body(), limitMs)
         .recover(
-            cause -> {
-              open.connection().close();
-              return Future.failedFuture(
-                  TlsFailure.refusal(cause).isPresent()
-                      ? unreachable(worker, cause)
-                      : unanswered(worker, request, ConnectionFailure.reason(cause)));
-            });
+            cause ->
+                Future.failedFuture(
+                    TlsFailure.refusal(cause).isPresent()
+                        ? unreachable(worker, cause)
+                        : unanswered(worker, request, ConnectionFailure.reason(cause))));
   }
 
-  private static Future<Answer> whole(HttpClientResponse response) {
-    Promise<Answer> whole = Promise.promise();
-    Buffer body = Buffer.buffer();
-    response
-        .exceptionHandler(whole::tryFail)
-        .endHandler(end -> whole.tryComplete(new Answer(response.statusCode(), body)))
-        .handler(
-            part -> {
-              if (body.length() + part.length() > MAX_ANSWER_BYTES) {
-                whole.tryFail("its answer has more than " + (MAX_ANSWER_BYTES >> 20) + " MiB");
-              } else {
-                body.appendBuffer(part);
-              }
-            });
-    return whole.future();
-  }
-
-  private static Object json(Server worker, Request request, Answer answer) {
-    Object json;
-    try {
-      json = answer.body().length() == 0 ? new JsonObject() : Json.decodeValue(answer.body());
-    } catch (DecodeException noJson) {
-      json = null;
-    }
+  private static Object json(Server worker, Request request, HttpAnswer answer) {
+    Object json = answer.json().orElse(null);
     if (answer.status() / 100 == 2 && json != null) {
       return json;
     }
@@ -289,10 +213,6 @@ final class WorkerConnection {
   }
 
   Future<Void> close() {
-    return onLoop(
-        () -> {
-          closed = true;
-          return client == null ? Future.succeededFuture() : client.close();
-        });
+    return rest.onLoop(rest::close);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.chaos.ChaosCommand;
+import io.gofka.common.http.RestAddress;
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.Identity;
@@ -148,11 +149,10 @@ class PageProtectionTest {
       assertEquals("CN=first", subject(login));
       assertTrue(login.headers().firstValue("Set-Cookie").orElseThrow().contains("Secure"));
 
-      RegistryAddress address =
+      RestAddress address =
           RegistryAddress.of(node.page() + "registry").withLogin("admin", "adminadmin");
       Vertx vertx = TestVertx.create();
-      RegistryAddress trusting =
-          address.withTrust(new PemTrustOptions().addCertPath(ca.toString()));
+      RestAddress trusting = address.withTrust(new PemTrustOptions().addCertPath(ca.toString()));
       assertEquals(List.of(), new RemoteRegistry(vertx, trusting).subjects("", false).await());
       RegistryException untrusted =
           assertThrows(

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.gofka.common.http.RestAddress;
 import io.gofka.dashboard.admission.RequestKind;
 import io.gofka.node.TestVertx;
 import io.gofka.node.login.TestIssuer;
@@ -123,7 +124,7 @@ class RegistryRoutesTest {
 
   @Test
   void clientAndServerAgreeOnEveryCall() {
-    RegistryAddress address = RegistryAddress.of("http://admin:adminadmin@127.0.0.1:" + OWN_PORT);
+    RestAddress address = RegistryAddress.of("http://admin:adminadmin@127.0.0.1:" + OWN_PORT);
     Registry remote = new RemoteRegistry(vertx, address);
     String name = "all/a b+ü%.proto";
     Optional<String> subject = Optional.of(name);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.http.RestAddress;
 import io.gofka.node.TestVertx;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
@@ -121,7 +122,7 @@ class RemoteRegistryTest {
   @Test
   void absentOrSilentRegistryIsTemporaryAndNoMessageHasThePassword() {
     RegistryException refused = failure(at(absent().replace("//", "//ann:secret@")).schema(1));
-    RegistryAddress silent = RegistryAddress.of(server(request -> {})).withTimeoutMs(50);
+    RestAddress silent = RegistryAddress.of(server(request -> {})).withTimeoutMs(50);
     String badUrl =
         assertThrows(IllegalArgumentException.class, () -> at("http://ann:secret%@host"))
             .getMessage();

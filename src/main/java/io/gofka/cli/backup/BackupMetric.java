@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.backup.format.Point;
 import io.gofka.backup.store.ArchivedPacks;
+import io.gofka.node.metrics.MetricsText;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -24,6 +25,7 @@ record BackupMetric(String destination, String location) {
   private static final String INFO = "gofka_backup_info";
   private static final String COMPLETE = "gofka_backup_complete_timestamp_seconds";
   private static final String ARCHIVED = "gofka_backup_archived";
+  private static final String LOCATION = "location";
   private static final int TIMEOUT_MS = 10_000;
 
   /** Says that the backup exists, and leaves the time of an earlier round as it is. */
@@ -37,18 +39,13 @@ record BackupMetric(String destination, String location) {
   }
 
   void publish(Point complete) throws IOException {
-    String text =
+    long beganSeconds = complete.beganMs() / 1_000;
+    MetricsText text =
         info()
-            + gauge(
-                COMPLETE,
-                "When the last complete round of the backup began.",
-                label("cluster_id", complete.clusterId()) + "," + label("location", location),
-                complete.beganMs() / 1_000)
-            + gauge(
-                ARCHIVED,
-                "1 if the bucket has archived packs of the last complete point.",
-                label("location", location),
-                ArchivedPacks.areNamedIn(complete.warnings()) ? 1 : 0);
+            .gauge(COMPLETE, "When the last complete round of the backup began.")
+            .sample("cluster_id", complete.clusterId(), LOCATION, location, (double) beganSeconds)
+            .gauge(ARCHIVED, "1 if the bucket has archived packs of the last complete point.")
+            .sample(LOCATION, location, ArchivedPacks.areNamedIn(complete.warnings()) ? 1 : 0);
     if (isUrl()) {
       push("PUT", text);
     } else {
@@ -60,34 +57,27 @@ record BackupMetric(String destination, String location) {
     return destination.matches("https?://.*");
   }
 
-  private String info() {
-    return gauge(INFO, "1 for a backup that was started.", label("location", location), 1);
+  private MetricsText info() {
+    return new MetricsText()
+        .gauge(INFO, "1 for a backup that was started.")
+        .sample(LOCATION, location, 1);
   }
 
-  private static String gauge(String name, String help, String labels, long value) {
-    return "# HELP %s %s\n# TYPE %s gauge\n%s{%s} %s\n"
-        .formatted(name, help, name, name, labels, value);
-  }
-
-  private static String label(String name, String value) {
-    return name + "=\"" + value.replaceAll("[\\\\\"\n]", "_") + "\"";
-  }
-
-  private void write(String text) throws IOException {
-    Path part = Files.writeString(Path.of(destination + ".part"), text);
+  private void write(MetricsText text) throws IOException {
+    Path part = Files.writeString(Path.of(destination + ".part"), text.toString());
     Files.move(part, Path.of(destination), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private void push(String method, String text) throws IOException {
+  private void push(String method, MetricsText text) throws IOException {
     var http = (HttpURLConnection) URI.create(destination).toURL().openConnection();
     try {
       http.setConnectTimeout(TIMEOUT_MS);
       http.setReadTimeout(TIMEOUT_MS);
       http.setRequestMethod(method);
-      http.setRequestProperty("Content-Type", "text/plain; version=0.0.4");
+      http.setRequestProperty("Content-Type", MetricsText.CONTENT_TYPE);
       http.setDoOutput(true);
       try (var body = http.getOutputStream()) {
-        body.write(text.getBytes(UTF_8));
+        body.write(text.toString().getBytes(UTF_8));
       }
       if (http.getResponseCode() / 100 != 2) {
         throw new IOException("the Pushgateway answers with status " + http.getResponseCode());

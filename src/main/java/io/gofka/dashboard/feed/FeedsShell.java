@@ -14,10 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/**
- * The clock of the open views: looks at their state, and tells what has changed. The messages are
- * those of {@link Feed}.
- */
+/** Polls the open views, and sends their changes. The messages are those of {@link Feed}. */
 public final class FeedsShell {
   /** Begin of the addresses that browsers may listen to. */
   public static final String PREFIX = Feeds.PREFIX;

@@ -6,16 +6,16 @@ import java.util.Map;
  * Writes metrics in the text format that Prometheus reads (version 0.0.4): a family with its help
  * and type, then its samples.
  */
-final class MetricsText {
+public final class MetricsText {
   /** Value of the HTTP header {@code Content-Type}. */
-  static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+  public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final StringBuilder text = new StringBuilder(2048);
   private String family = "";
   private String suffix = "";
 
   /** Begins a family whose samples may increase and decrease. */
-  MetricsText gauge(String name, String help) {
+  public MetricsText gauge(String name, String help) {
     return begin(name, help, "gauge");
   }
 
@@ -55,14 +55,14 @@ final class MetricsText {
   }
 
   /** Adds a sample with one label. */
-  MetricsText sample(String label, String labelValue, double value) {
+  public MetricsText sample(String label, String labelValue, double value) {
     text.append(family).append(suffix);
     label('{', label, labelValue);
     return end("} ", value);
   }
 
   /** Adds a sample with two labels. */
-  MetricsText sample(
+  public MetricsText sample(
       String first, String firstValue, String second, String secondValue, double value) {
     text.append(family).append(suffix);
     label('{', first, firstValue);

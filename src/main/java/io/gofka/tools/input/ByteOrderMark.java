@@ -1,7 +1,9 @@
 package io.gofka.tools.input;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,10 +16,19 @@ import java.util.Optional;
  * @param rest the bytes that were read and belong to the text
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record ByteOrderMark(Optional<Charset> charset, byte[] rest) {
+public record ByteOrderMark(Optional<Charset> charset, byte[] rest) {
   private static final byte[] UTF_8 = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
   private static final byte[] UTF_16LE = {(byte) 0xFF, (byte) 0xFE};
   private static final byte[] UTF_16BE = {(byte) 0xFE, (byte) 0xFF};
+
+  /** The charset that the mark of a file names; empty without a mark. */
+  public static Optional<Charset> charsetOf(byte[] content) {
+    try {
+      return read(new ByteArrayInputStream(content)).charset();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
 
   /**
    * Reads no byte more than is needed to decide: somebody who types must not have to type three

@@ -164,7 +164,8 @@ class KafkaPropertiesTest {
                 + " comment, which would become part of it",
             "server.properties:6: server.prot is not accepted: there is no such setting (did you"
                 + " mean server.port?)",
-            "server.properties:7: \\u is followed by four hexadecimal digits, not zz"),
+            "server.properties:7: \\u must be followed by four hexadecimal digits; write a"
+                + " backslash as \\\\"),
         files()
             .mistakes(
                 "server.properties",

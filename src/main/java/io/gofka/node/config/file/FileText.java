@@ -1,9 +1,15 @@
 package io.gofka.node.config.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gofka.tools.input.ByteOrderMark;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -34,8 +40,8 @@ public final class FileText {
    * @return empty when it isn't text
    */
   static Optional<String> decode(byte[] content, boolean latin1) {
-    Charset wide = wideCharset(content);
-    String text = wide != null ? new String(content, wide) : narrow(content, latin1);
+    Charset charset = charset(content);
+    String text = charset.equals(UTF_8) ? narrow(content, latin1) : new String(content, charset);
     if (text.indexOf('\0') >= 0) {
       return Optional.empty();
     }
@@ -44,36 +50,29 @@ public final class FileText {
   }
 
   /**
-   * UTF-16 or UTF-32, recognised by the byte-order mark or by the zero bytes between ASCII
-   * characters, with which every configuration begins; null for encodings of single bytes.
+   * Every configuration begins with ASCII characters, so the zero bytes at its start tell what no
+   * byte-order mark does: UTF-16 without a mark, and UTF-32, whose mark begins like that of UTF-16.
    */
-  private static Charset wideCharset(byte[] content) {
-    int[] start = new int[4];
-    for (int i = 0; i < start.length; i++) {
-      start[i] = i < content.length ? content[i] & 0xFF : 1;
-    }
-    boolean littleMark = start[0] == 0xFF && start[1] == 0xFE;
-    boolean bigMark = start[0] == 0xFE && start[1] == 0xFF;
-    if (littleMark && start[2] == 0 && start[3] == 0) {
-      return Charset.forName("UTF-32LE");
-    }
-    if (littleMark || (start[0] != 0 && start[1] == 0 && start[2] != 0 && start[3] == 0)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return bigMark || (start[0] == 0 && start[1] != 0 && start[2] == 0 && start[3] != 0)
-        ? StandardCharsets.UTF_16BE
-        : null;
+  private static Charset charset(byte[] content) {
+    Charset marked = ByteOrderMark.charsetOf(content).orElse(UTF_8);
+    String start = new String(content, 0, Math.min(4, content.length), ISO_8859_1);
+    return switch (start.replaceAll("[^\\x00]", "x").replace('\0', '0')) {
+      case "x0x0" -> UTF_16LE;
+      case "0x0x" -> UTF_16BE;
+      case "xx00" -> marked.equals(UTF_16LE) ? UTF_32LE : marked;
+      default -> marked;
+    };
   }
 
   private static String narrow(byte[] content, boolean latin1) {
     try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
     } catch (CharacterCodingException notUtf8) {
-      String replaced = new String(content, StandardCharsets.UTF_8);
+      String replaced = new String(content, UTF_8);
       // If other characters are valid UTF-8, the file is damaged and not in another encoding.
       boolean mixed = replaced.chars().anyMatch(letter -> letter > 127 && letter != UNREADABLE);
       return latin1 && !mixed
-          ? new String(content, StandardCharsets.ISO_8859_1)
+          ? new String(content, ISO_8859_1)
               .replaceAll("[\\u0080-\\u009F]", String.valueOf(UNREADABLE))
           : replaced;
     }

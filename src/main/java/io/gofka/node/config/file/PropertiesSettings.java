@@ -6,20 +6,24 @@ import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.Origin;
 import io.gofka.node.config.Setting;
 import io.gofka.platform.config.BrokerConfigs;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 
 /**
  * Reads the settings of Kafka's {@code server.properties}, each with its line. The format is that
- * of {@link java.util.Properties}, which doesn't report lines. Kafka's settings have their own
- * names there; the node's own settings are also allowed ({@code server.cluster.peers=…}). If a
- * setting occurs several times, the last one applies, as in Kafka.
+ * of {@link Properties}, which doesn't report lines. Kafka's settings have their own names there;
+ * the node's own settings are also allowed ({@code server.cluster.peers=…}). If a setting occurs
+ * several times, the last one applies, as in Kafka.
  */
 final class PropertiesSettings {
   private static final int MAX_SETTINGS = 10_000;
-  private static final int HEX = 16;
-  private static final int UNICODE_DIGITS = 4;
+  private static final String BAD_ESCAPE =
+      "\\u must be followed by four hexadecimal digits; write a backslash as \\\\";
 
   private final String file;
   private final List<Mistake> mistakes;
@@ -73,18 +77,16 @@ final class PropertiesSettings {
   }
 
   private void add(String line, Origin where) {
-    int nameEnd = 0;
-    while (nameEnd < line.length() && " \t\f=:".indexOf(line.charAt(nameEnd)) < 0) {
-      nameEnd += line.charAt(nameEnd) == '\\' ? 2 : 1;
-    }
-    nameEnd = Math.min(nameEnd, line.length());
-    String rest = line.substring(nameEnd).stripLeading();
-    String value = rest.startsWith("=") || rest.startsWith(":") ? rest.substring(1) : rest;
+    Properties parsed = new Properties();
     try {
-      String name = unescaped(line.substring(0, nameEnd));
-      put(new Setting(key(name), unescaped(value).strip(), where, Setting.Form.PROPERTIES));
-    } catch (IllegalArgumentException malformed) {
-      mistakes.add(Mistake.inFile(where, malformed.getMessage()));
+      parsed.load(new StringReader(line));
+    } catch (IllegalArgumentException _) {
+      mistakes.add(Mistake.inFile(where, BAD_ESCAPE));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    for (String name : parsed.stringPropertyNames()) {
+      put(new Setting(key(name), parsed.getProperty(name).strip(), where, Setting.Form.PROPERTIES));
     }
   }
 
@@ -103,35 +105,5 @@ final class PropertiesSettings {
     boolean known = BrokerConfigs.KEYS.find(name).isPresent() || BrokerConfigs.isOnlyKafkas(name);
     boolean full = NodeKeys.isBelowSection(name) || name.startsWith(NodeConfigReader.KAFKA);
     return known || !full ? NodeConfigReader.KAFKA + name : name;
-  }
-
-  private static String unescaped(String text) {
-    StringBuilder plain = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char letter = text.charAt(i);
-      if (letter != '\\' || i == text.length() - 1) {
-        plain.append(letter);
-        continue;
-      }
-      letter = text.charAt(++i);
-      if (letter == 'u') {
-        plain.append(unicode(text, i + 1));
-        i += UNICODE_DIGITS;
-      } else {
-        int control = "tnrf".indexOf(letter);
-        plain.append(control < 0 ? letter : "\t\n\r\f".charAt(control));
-      }
-    }
-    return plain.toString();
-  }
-
-  private static char unicode(String text, int start) {
-    int end = Math.min(start + UNICODE_DIGITS, text.length());
-    String digits = text.substring(start, end);
-    if (!digits.matches("[0-9a-fA-F]{4}")) {
-      throw new IllegalArgumentException(
-          "\\u is followed by four hexadecimal digits, not " + digits);
-    }
-    return (char) Integer.parseInt(digits, HEX);
   }
 }

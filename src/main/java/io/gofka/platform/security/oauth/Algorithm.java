@@ -1,6 +1,5 @@
 package io.gofka.platform.security.oauth;
 
-import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -10,7 +9,6 @@ import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The accepted signatures, by their names in RFC 7518. */
 enum Algorithm {
@@ -43,7 +41,9 @@ enum Algorithm {
   }
 
   boolean verifies(PublicKey key, byte[] signed, byte[] signature) {
-    if (key instanceof ECPublicKey ec && !isInRange(signature, ec.getParams().getOrder())) {
+    // RFC 7518, 3.4. The JDK also accepts a signature without its leading zeros.
+    if (key instanceof ECPublicKey ec
+        && signature.length != 2 * Math.ceilDiv(ec.getParams().getOrder().bitLength(), Byte.SIZE)) {
       return false;
     }
     try {
@@ -54,15 +54,6 @@ enum Algorithm {
     } catch (GeneralSecurityException malformed) {
       return false;
     }
-  }
-
-  /** Java before 17.0.3 accepts an ECDSA signature of zeros for every message. */
-  private static boolean isInRange(byte[] signature, BigInteger order) {
-    int half = (order.bitLength() + 7) / Byte.SIZE;
-    return signature.length == 2 * half
-        && Stream.of(0, half)
-            .map(from -> new BigInteger(1, signature, from, half))
-            .allMatch(part -> part.signum() > 0 && part.compareTo(order) < 0);
   }
 
   private Signature verifier() throws GeneralSecurityException {

@@ -3,6 +3,7 @@ package io.gofka.tools.clusterfile.format;
 import static io.gofka.tools.clusterfile.Problem.NO_LINE;
 
 import io.gofka.tools.clusterfile.Problem;
+import io.gofka.tools.input.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -39,9 +40,7 @@ final class YamlText {
    */
   static String read(Path file) {
     byte[] bytes = bytes(file);
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    Charset charset =
-        mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    Charset charset = ByteOrderMark.charsetOf(bytes).orElse(StandardCharsets.UTF_8);
     CharBuffer text = CharBuffer.allocate(bytes.length);
     boolean wrong = charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
     String decoded = text.flip().toString();

@@ -10,6 +10,8 @@ import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,25 @@ class TokenRulesTest {
         reason(parts[0] + "." + TestKey.text(claims().put("name", "admin")) + "." + parts[2]));
     assertEquals(wrong, reason(signed));
     assertEquals(wrong, reason(signed + TestKey.text(new byte[64])));
+  }
+
+  @Test
+  void signatureWithoutItsLeadingZerosIsRefused() {
+    TestKey key = TestKey.create("ec", "EC", 521);
+    String[] parts;
+    byte[] signature;
+    do { // Both halves begin with a zero in every fourth signature.
+      parts = key.sign("ES512", claims()).split("\\.", -1);
+      signature = Base64.getUrlDecoder().decode(parts[2]);
+    } while (signature[0] != 0 || signature[66] != 0);
+    byte[] shortened =
+        ByteBuffer.allocate(130).put(signature, 1, 65).put(signature, 67, 65).array();
+    String token = parts[0] + "." + parts[1] + "." + TestKey.text(shortened);
+
+    var outcome = rules.check(token, SigningKeys.of(TestKey.keySet(key)), NOW_MS);
+
+    assertEquals(
+        "the token's signature is wrong", assertInstanceOf(Refused.class, outcome).forClient());
   }
 
   @Test

@@ -82,7 +82,7 @@ public record AcquireRecords(
   }
 
   /**
-   * Has a request answered without further records; ignored when it was answered already. Records
+   * Ends a waiting request without further records; ignored if it was answered already. Records
    * that it has acquired but not returned yet are given back, and that delivery isn't counted.
    */
   public record EndWait(long acquireId) {}

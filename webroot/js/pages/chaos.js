@@ -54,7 +54,7 @@ export function open(main, { query }) {
     return can(kind, one) ? kind : Object.keys(kinds).find(id => can(id, one)) ?? kind;
   }
 
-  const small = one => one.lost ? one.silent ? 'no answer' : 'older release' : one.role === 'controller' ? (one.active ? '★ active' : 'voter') : `leads ${one.leads}${one.active ? ' ★' : ''}`;
+  const small = one => one.lost ? 'no answer' : one.role === 'controller' ? (one.active ? '★ active' : 'voter') : `leads ${one.leads}${one.active ? ' ★' : ''}`;
 
   function form() {
     const [name, one] = target() ?? [];

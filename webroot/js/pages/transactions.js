@@ -46,7 +46,7 @@ export function open(main, place) {
     const key = chosen ?? (view.rows[view.order[0]]?.hanging ? view.order[0] : undefined), one = view.rows[key];
     return html`<section class="hero">${health(undefined, ...headline())}</section>
       ${gapNotes('transactions')}
-      ${view.silent.length && !gap('transactions') ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, does not answer, or runs an older release.') : nothing}
+      ${view.silent.length && !gap('transactions') ? note('warn', `The transactions of ${view.silent.join(', ')} are missing here.`, 'Such a broker is starting, or does not answer.') : nothing}
       <section class="panel window open" role="region" tabindex="0" aria-label="Open transactions">${view.order.length ? table(key) : empty('Open transactions of all brokers appear here.', 'A producer needs a transactional.id to write in transactions. To begin one from a terminal:', shellCommand`kcat -b ${bootstrap()} -t TOPIC -P -X transactional.id=first`, manual('transactions'))}</section>
       <div class="cols ${one ? '' : 'single'}"><div class="stack">${one ? heldBack(one, view.details[key]) : chosen ? gone() : nothing}${view.ended.length ? ended() : nothing}</div>
         ${one ? html`<div class="stack">${endIt(one, key)}</div>` : nothing}</div>`;

@@ -44,7 +44,7 @@ final class LateNodesShell {
   }
 
   private static boolean isSilent(NodeState node) {
-    return node.lost().isPresent() && node.address().isPresent() && !node.isOfOldRelease();
+    return node.lost().isPresent() && node.address().isPresent();
   }
 
   /** Completes when there are none, or after {@link #MAX_WAIT_MS}. */

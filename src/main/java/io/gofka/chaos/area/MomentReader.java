@@ -122,9 +122,7 @@ final class MomentReader {
 
   /** Whether a broker or controller should report, and doesn't. */
   static boolean isSilent(NodeState node) {
-    return node.lost().isPresent()
-        && !node.isOfOldRelease()
-        && !node.roles().equals(Set.of(Role.VISUALIZER));
+    return node.lost().isPresent() && !node.roles().equals(Set.of(Role.VISUALIZER));
   }
 
   /**

@@ -1,8 +1,6 @@
 package io.gofka.cluster.rpc;
 
 import com.google.protobuf.MessageLite;
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.internals.Contexts;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
@@ -21,24 +19,8 @@ import java.util.function.Function;
 record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
     Address<Q, A> address,
     NodeMethods.Method<F, G> method,
-    Since since,
     Timeout timeout,
     CallForms<Q, A, F, G> forms) {
-
-  /**
-   * The first version of the protocol between nodes that has the call.
-   *
-   * @param error the error of a call to an older broker
-   * @param whyNot the message of that error
-   */
-  record Since(int version, ErrorCode error, String whyNot) {
-    /** The call is sent on every connection. */
-    static final Since UNCHECKED = new Since(Limits.LEAST_VERSION, "");
-
-    Since(int version, String whyNot) {
-      this(version, ErrorCode.BROKER_NOT_AVAILABLE, whyNot);
-    }
-  }
 
   /** How long the asking broker waits for the reply. */
   record Timeout(int ms, boolean includesConnecting) {
@@ -79,13 +61,7 @@ record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
   }
 
   private Future<G> send(NodeLinks links, int brokerId, F request) {
-    Future<G> reply = links.toBroker(brokerId).compose(to -> send(to, request));
+    Future<G> reply = links.toBroker(brokerId).compose(to -> to.call(method, request, timeout.ms));
     return timeout.includesConnecting ? Contexts.timeout(reply, timeout.ms) : reply;
-  }
-
-  private Future<G> send(NodeConnection to, F request) {
-    return to.version() < since.version
-        ? Future.failedFuture(new ApiException(since.error, since.whyNot))
-        : to.call(method, request, timeout.ms);
   }
 }

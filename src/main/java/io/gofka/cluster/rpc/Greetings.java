@@ -11,7 +11,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
@@ -33,10 +32,9 @@ import org.slf4j.Logger;
 /**
  * The greeting that begins every connection between two nodes, and the checks that decide whether
  * they may use it. Refused are nodes of another cluster or quorum (INCONSISTENT_CLUSTER_ID), nodes
- * that expect a different node here (INVALID_REQUEST), nodes without a common version of the
- * protocol between nodes, and nodes of a release that the cluster's level of {@link
- * Features#GOFKA_VERSION} excludes (UNSUPPORTED_VERSION). Both sides log a refusal with the names
- * of both nodes.
+ * that expect a different node here (INVALID_REQUEST), and nodes without a common version of the
+ * protocol between nodes (UNSUPPORTED_VERSION). Both sides log a refusal with the names of both
+ * nodes.
  */
 public final class Greetings {
   private static final Logger LOG = Loggers.of(Greetings.class);
@@ -133,17 +131,16 @@ public final class Greetings {
    */
   Future<HelloReply> reply(HelloRequest greeting, String from) {
     NodeStatus other = Forms.status(greeting.getStatus());
-    return Future.all(self(), image())
+    return self()
         .map(
-            known -> {
-              NodeStatus self = known.resultAt(0);
+            self -> {
               HelloReply.Builder reply =
                   HelloReply.newBuilder()
                       .setLeastVersion(Limits.LEAST_VERSION)
                       .setVersion(Limits.VERSION)
                       .setStatus(Forms.status(self, leaders.current()))
                       .addAllCommands(COMMANDS);
-              Optional<Refusal> refusal = refusal(self, known.resultAt(1), other, greeting);
+              Optional<Refusal> refusal = refusal(self, other, greeting);
               if (refusal.isPresent()) {
                 log("Refused: {} of {} ({})", refusal.get(), other.nodeId(), from);
                 reply.setRefusal(refusal.get());
@@ -155,7 +152,7 @@ public final class Greetings {
   }
 
   private static Optional<Refusal> refusal(
-      NodeStatus self, ClusterImage image, NodeStatus other, HelloRequest greeting) {
+      NodeStatus self, NodeStatus other, HelloRequest greeting) {
     if (!speaksSame(greeting)) {
       return Optional.of(
           Refusals.of(
@@ -163,14 +160,17 @@ public final class Greetings {
               String.format(
                   Locale.ROOT,
                   "Nodes %s and %s are of releases that can't work together (%s speaks %s of the"
-                      + " protocol between nodes, %s %s): stop the whole cluster for this upgrade,"
-                      + " then start every node with the same release",
+                      + " protocol between nodes, %s %s): upgrade through %s, or stop the whole"
+                      + " cluster and start every node with the same release",
                   other.nodeId(),
                   self.nodeId(),
                   other.nodeId(),
                   versions(greeting.getLeastVersion(), greeting.getVersion()),
                   self.nodeId(),
-                  versions(Limits.LEAST_VERSION, Limits.VERSION))));
+                  versions(Limits.LEAST_VERSION, Limits.VERSION),
+                  greeting.getVersion() < Limits.LEAST_VERSION
+                      ? "0.5.0"
+                      : "a release in between")));
     }
     if (!self.clusterId().isEmpty()
         && !other.clusterId().isEmpty()
@@ -195,22 +195,6 @@ public final class Greetings {
               ErrorCode.INCONSISTENT_CLUSTER_ID,
               "nodes %s and %s formed different quorums: each knows another directory of node %s"
                   .formatted(other.nodeId(), self.nodeId(), shared.get())));
-    }
-    int level = image.featureLevels().getOrDefault(Features.GOFKA_VERSION, (short) 0);
-    // A visualizer doesn't register, so only this check keeps it from ignoring a group's ACLs.
-    if (greeting.getVersion() < Limits.leastVersion(level)
-        || (greeting.getVersion() < Limits.USER_GROUPS_VERSION && Features.usesUserGroups(image))) {
-      return Optional.of(
-          Refusals.of(
-              ErrorCode.UNSUPPORTED_VERSION,
-              String.format(
-                  Locale.ROOT,
-                  "Node %s is of an earlier release, which the cluster doesn't take any more since"
-                      + " its feature %s is at level %d: start it with the release of node %s",
-                  other.nodeId(),
-                  Features.GOFKA_VERSION,
-                  level,
-                  self.nodeId())));
     }
     String wanted = greeting.getToNodeId();
     if (!wanted.isEmpty() && !wanted.equals(self.nodeId())) {
@@ -305,8 +289,7 @@ public final class Greetings {
               Optional<Refusal> refusal =
                   reply.hasRefusal() && speaksSame(greeting)
                       ? Optional.of(reply.getRefusal())
-                      : refusal(
-                          self, known.resultAt(1), other, greeting); // In this release's words.
+                      : refusal(self, other, greeting); // In this release's words.
               if (refusal.isEmpty() && !toNodeId.isEmpty() && !toNodeId.equals(other.nodeId())) {
                 refusal =
                     Optional.of(

@@ -5,38 +5,8 @@ public final class Limits {
   /** The latest version of the protocol between nodes that this release speaks; see node.proto. */
   static final int VERSION = 9;
 
-  /** The first version with {@code Reports} and {@code Dashboard}. */
-  public static final int DASHBOARD_VERSION = 3;
-
-  /** The first version with {@code Promise}. */
-  static final int PROMISE_VERSION = 4;
-
-  /** The first version with {@code ShareState}, {@code EndOffsets} and {@code DeadLetters}. */
-  static final int SHARE_STATE_VERSION = 5;
-
-  /** The first version with {@code ClaimTransactions}. */
-  static final int CLAIMS_VERSION = 6;
-
-  /** The first version with {@code Schemas} and {@code SchemaIds}. */
-  static final int SCHEMAS_VERSION = 7;
-
-  /** The first version whose nodes know user groups. */
-  static final int USER_GROUPS_VERSION = 8;
-
-  /** The first version with {@code CopyBatches}. */
-  static final int REPAIR_VERSION = 9;
-
   /** The oldest version that this release speaks. */
-  static final int LEAST_VERSION = 2;
-
-  /**
-   * The version that a node of a cluster has to speak.
-   *
-   * @param level of the feature {@code gofka.version}
-   */
-  static int leastVersion(int level) {
-    return level == 0 ? LEAST_VERSION : PROMISE_VERSION;
-  }
+  static final int LEAST_VERSION = 9;
 
   /**
    * The largest message. The largest entry of the metadata log has 16 MiB; an append request with

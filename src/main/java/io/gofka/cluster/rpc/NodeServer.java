@@ -384,7 +384,7 @@ public final class NodeServer {
             });
   }
 
-  static void refuseBeforeGreeting(HttpServerRequest request) {
+  private static void refuseBeforeGreeting(HttpServerRequest request) {
     refuse(request, GrpcStatus.FAILED_PRECONDITION, "greet first");
   }
 

@@ -2,8 +2,6 @@ package io.gofka.cluster.rpc;
 
 import io.gofka.cluster.rpc.proto.PromiseReply;
 import io.gofka.cluster.rpc.proto.PromiseRequest;
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.VoterSet;
 import io.gofka.metadata.raft.formation.AcceptorState;
@@ -36,18 +34,11 @@ final class PromiseCalls {
         .dial(call.address(), call.nodeId())
         .compose(
             connection ->
-                ask(connection, call.request()).onComplete(replied -> dialer.release(connection)))
+                connection
+                    .call(NodeMethods.PROMISE, encode(call.request()), TIMEOUT_MS)
+                    .map(PromiseCalls::decode)
+                    .onComplete(_ -> dialer.release(connection)))
         .recover(cause -> Future.failedFuture(Refusals.asApiException(cause)));
-  }
-
-  private static Future<io.gofka.metadata.raft.formation.PromiseReply> ask(
-      NodeConnection connection, io.gofka.metadata.raft.formation.PromiseRequest request) {
-    return connection.version() < Limits.PROMISE_VERSION
-        ? Future.failedFuture(
-            new ApiException(ErrorCode.UNSUPPORTED_VERSION, "runs an earlier release"))
-        : connection
-            .call(NodeMethods.PROMISE, encode(request), TIMEOUT_MS)
-            .map(PromiseCalls::decode);
   }
 
   /** Answers another controller. */

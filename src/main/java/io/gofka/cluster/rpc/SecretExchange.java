@@ -38,19 +38,9 @@ final class SecretExchange {
             .setToNodeId(greeting.getToNodeId())
             .build();
     return call(first)
-        .recover(
-            cause ->
-                isOfEarlierRelease(cause)
-                    ? Future.succeededFuture(ProofReply.getDefaultInstance())
-                    : Future.failedFuture(cause))
         .compose(
             challenge ->
                 challenge.getNonce().isEmpty() ? without() : prove(first, challenge.getNonce()));
-  }
-
-  /** An earlier release refuses the call, and keeps the connection open. */
-  private boolean isOfEarlierRelease(Throwable cause) {
-    return connection.isOpen() && !NodeConnection.isLate(cause);
   }
 
   private Future<Void> without() {

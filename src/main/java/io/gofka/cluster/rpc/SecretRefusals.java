@@ -65,7 +65,7 @@ final class SecretRefusals {
     String why =
         "node " + nodeId + " has not proved server.cluster.secret, which is required: " + SAME;
     refused(host, why, "none");
-    // Earlier releases show a refusal only if they can read the status.
+    // A client shows a refusal only if it can read the status.
     Status placeholder =
         Status.newBuilder()
             .setNodeId("unknown")

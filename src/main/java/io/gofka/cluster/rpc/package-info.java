@@ -33,8 +33,8 @@
  *       io.gofka.cluster.rpc.NodeMethods}. Raise the version, as described below.
  *   <li>Convert the messages in a {@link io.gofka.cluster.rpc.CallForms}: {@code Single}, or {@code
  *       Gathered} if thousands of questions may be open at once.
- *   <li>Declare it in {@link io.gofka.cluster.rpc.BrokerCalls}: address, method, first version,
- *       timeout and conversions.
+ *   <li>Declare it in {@link io.gofka.cluster.rpc.BrokerCalls}: address, method, timeout and
+ *       conversions.
  * </ol>
  *
  * <p><b>Neighbouring releases.</b> A cluster is upgraded one node after the other, so what a node

@@ -231,17 +231,6 @@ public final class RegistryVerticle extends BusVerticle {
     return call.answer.future().isComplete();
   }
 
-  /** Another attempt can't help while the leader runs a release without a registry. */
-  private static Throwable refusalIfTooOld(Throwable cause) {
-    return cause instanceof ApiException refused
-            && refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION
-        ? Queries.refusal(
-            RegistryException.UNREACHABLE,
-            "The topic _schemas is not available: %s. Upgrade that broker.",
-            cause.getMessage())
-        : cause;
-  }
-
   private void onFailure(Call<?> call, Throwable cause) {
     if (cause instanceof RegistryException) {
       call.answer.tryFail(cause);
@@ -427,7 +416,7 @@ public final class RegistryVerticle extends BusVerticle {
                         ErrorCode.REQUEST_TIMED_OUT, "its leader or a replica doesn't answer")));
     brokers
         .request(leader, SchemaAddresses.SCHEMAS_EXCHANGE, asked)
-        .onComplete(reply::tryComplete, cause -> reply.tryFail(refusalIfTooOld(cause)));
+        .onComplete(reply::tryComplete, reply::tryFail);
     return reply
         .future()
         .andThen(ended -> vertx.cancelTimer(timer))

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.cluster.rpc.report.ReportLinks.OldReleaseException;
 import io.gofka.common.ApiException;
 
 /**
@@ -15,9 +14,7 @@ public record NoReport(Kind kind, String why) {
     /** The report may still come. */
     LATE,
     /** The node's process has ended, or takes no connection from this node. */
-    GONE,
-    /** The node's release has no reports. */
-    OLD_RELEASE
+    GONE
   }
 
   static NoReport of(Throwable cause) {
@@ -26,9 +23,7 @@ public record NoReport(Kind kind, String why) {
     }
     Kind kind =
         switch (refused.errorCode()) {
-          case UNSUPPORTED_VERSION ->
-              refused instanceof OldReleaseException ? Kind.OLD_RELEASE : Kind.GONE;
-          case BROKER_NOT_AVAILABLE -> Kind.GONE;
+          case UNSUPPORTED_VERSION, BROKER_NOT_AVAILABLE -> Kind.GONE;
           default -> Kind.LATE;
         };
     return new NoReport(kind, refused.getMessage());

@@ -27,11 +27,6 @@ public record NodeState(
     roles = Set.copyOf(roles);
   }
 
-  /** Whether its release is an older one that has no reports; nothing is wrong with it. */
-  public boolean isOfOldRelease() {
-    return lost.filter(it -> it.kind() == NoReport.Kind.OLD_RELEASE).isPresent();
-  }
-
   /** A section of the report; empty when the node has not sent it, or when it can't be read. */
   public <T> Optional<T> find(Section<T> section) {
     return report.find(section);

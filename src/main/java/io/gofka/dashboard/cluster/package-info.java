@@ -19,6 +19,6 @@
  * given another type. A field that may be left out is an {@code Optional}; so is a record within a
  * record. Unknown fields and sections are ignored. What is missing is empty, 0 or false, and so is
  * a section that can't be read; of a map, only the entries that can't be read are left out. {@code
- * ReleasedReportTest} holds the JSON of release 0.1.0.
+ * ReleasedReportTest} holds recorded JSON.
  */
 package io.gofka.dashboard.cluster;

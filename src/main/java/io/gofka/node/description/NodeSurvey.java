@@ -138,22 +138,15 @@ final class NodeSurvey {
         .map(NodeSurvey::decode);
   }
 
-  /** An earlier release refuses a call that it doesn't know with INVALID_REQUEST. */
   private static DescribedNode missing(Throwable cause) {
     ApiException error =
         cause instanceof ApiException refused
             ? refused
             : new ApiException(ErrorCode.REQUEST_TIMED_OUT, "it doesn't answer");
-    return switch (error.errorCode()) {
-      case INVALID_REQUEST, UNSUPPORTED_VERSION ->
-          missing(ErrorCode.UNSUPPORTED_VERSION, "it runs an earlier release");
-      case COORDINATOR_NOT_AVAILABLE -> missing(error.errorCode(), "it is starting or stopping");
-      default -> missing(error.errorCode(), error.getMessage());
-    };
-  }
-
-  private static DescribedNode missing(ErrorCode code, String why) {
-    return new DescribedNode().errorCode(code.code()).errorMessage(why);
+    boolean isNotReady = error.errorCode() == ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    return new DescribedNode()
+        .errorCode(error.errorCode().code())
+        .errorMessage(isNotReady ? "it is starting or stopping" : error.getMessage());
   }
 
   static Buffer encode(DescribedNode node) {

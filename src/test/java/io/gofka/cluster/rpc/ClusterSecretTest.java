@@ -20,8 +20,6 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
-import io.vertx.core.http.HttpServer;
-import io.vertx.grpc.server.GrpcServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,35 +139,6 @@ class ClusterSecretTest {
     assertEquals(List.of("Refused: " + sentence + " (connection from 127.0.0.1)"), logged());
     assertTrue(refusal(with, ONLY_NEW, without.address()).contains("has no server.cluster.secret"));
     assertEquals(List.of(), heard);
-  }
-
-  @Test
-  void earlierReleaseCountsAsNodeWithoutSecret() {
-    TalkingNode old = node("old", ClusterSecret.NONE);
-    GrpcServer grpc = GrpcServer.server(old.vertx);
-    Greetings greetings = new Greetings(old.bus, new Leaders(true));
-    grpc.callHandler(
-        NodeMethods.HELLO.server(),
-        call ->
-            call.handler(hello -> greetings.reply(hello, "here").onSuccess(call.response()::end)));
-    HttpServer http =
-        old.call(
-            () ->
-                old.vertx
-                    .createHttpServer()
-                    .requestHandler(
-                        request -> {
-                          if (request.path().equals(NodeMethods.HELLO.path())) {
-                            grpc.handle(request);
-                          } else {
-                            NodeServer.refuseBeforeGreeting(request);
-                          }
-                        })
-                    .listen(0, "127.0.0.1"));
-    HostPort address = new HostPort("127.0.0.1", http.actualPort());
-
-    assertEquals("old", connect(old, OPTIONAL, address));
-    assertTrue(refusal(old, ONLY_OLD, address).contains("has no server.cluster.secret"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gofka.cluster.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -16,7 +17,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -25,8 +25,6 @@ import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
-import io.gofka.protocol.message.FeatureLevelRecord;
-import io.gofka.protocol.message.UserGroupRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,17 +32,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Whether nodes of different releases may talk to each other. */
 class GreetingsTest {
-  /**
-   * The greeting of node old1 in its last release that has to be upgraded together with all other
-   * nodes, as it was sent, and its answer to a greeting in version 2.
-   */
+  /** The recorded greeting of node old1, which speaks version 1, and its answer to a greeting. */
   private static final String OLD_GREETING =
       "080110011aa30112046f6c64311a10bfb09b6a7c1a4bffb600ef607561ebdf2210d5ff6cd013be46"
           + "6a89bd6a581c419ff12a0a434f4e54524f4c4c45522a0642524f4b4552320f0a093132372e302e30"
@@ -63,9 +57,8 @@ class GreetingsTest {
 
   private static final String SENTENCE =
       "Nodes old1 and new3 are of releases that can't work together (old1 speaks version 1 of the"
-          + " protocol between nodes, new3 versions 2 to "
-          + Limits.VERSION
-          + "): stop the whole cluster for this upgrade, then start every node with the same release";
+          + " protocol between nodes, new3 version 9): upgrade through 0.5.0, or stop the whole"
+          + " cluster and start every node with the same release";
 
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private TalkingNode node;
@@ -106,7 +99,7 @@ class GreetingsTest {
   }
 
   @Test
-  void nodeThatMustBeUpgradedWithAllOthersIsToldSo() throws Exception {
+  void nodeThatIsTooOldIsToldTheRemedy() throws Exception {
     HelloReply reply = reply(oldGreeting());
     assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), reply.getRefusal().getErrorCode());
     assertEquals(SENTENCE, reply.getRefusal().getMessage());
@@ -180,54 +173,31 @@ class GreetingsTest {
     }
     assertEquals(List.of(SENTENCE), logged());
 
-    HelloRequest upgraded = oldGreeting().toBuilder().setLeastVersion(2).setVersion(2).build();
-    assertFalse(reply(upgraded).hasRefusal());
+    assertFalse(reply(greeting(2, 9)).hasRefusal());
     reply(oldGreeting());
     assertEquals(List.of(SENTENCE, SENTENCE), logged());
 
     int next = Limits.VERSION + 1;
-    reply(oldGreeting().toBuilder().setLeastVersion(next).setVersion(next).build());
+    reply(greeting(next, next));
     assertEquals(3, logged().size());
   }
 
   @Test
-  void releaseBeforeIsWelcomeUntilTheFeatureLevelExcludesIt() throws Exception {
-    HelloRequest before = oldGreeting().toBuilder().setLeastVersion(2).setVersion(3).build();
-    HelloReply answer =
-        oldAnswer().toBuilder().setLeastVersion(2).setVersion(3).clearRefusal().build();
-    assertFalse(reply(before).hasRefusal());
-    onReply(answer);
+  void versionBelow9IsRefusedInBothDirections() throws Exception {
+    String sentence = SENTENCE.replace("version 1", "versions 2 to 8");
+    assertEquals(sentence, reply(greeting(2, 8)).getRefusal().getMessage());
 
-    var raised = new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1);
-    ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
-    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
-    String sentence =
-        "Node old1 is of an earlier release, which the cluster doesn't take any more since its"
-            + " feature gofka.version is at level 1: start it with the release of node new3";
-    assertEquals(sentence, reply(before).getRefusal().getMessage());
-    ApiException refused = assertThrows(ApiException.class, () -> onReply(answer));
-    assertEquals(sentence, refused.getMessage());
+    ApiException refused = assertThrows(ApiException.class, () -> onReply(welcome(2, 8)));
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
+    assertEquals(sentence, refused.getMessage());
     assertEquals(List.of(sentence), logged());
-    assertFalse(reply(before.toBuilder().setVersion(4).build()).hasRefusal());
   }
 
   @Test
-  void releaseWithoutUserGroupsIsRefusedWhenTheClusterHasMembers() throws Exception {
-    HelloRequest before = oldGreeting().toBuilder().setLeastVersion(2).setVersion(7).build();
-    var raised = new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 3);
-    ClusterImage without = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
-    var image = new AtomicReference<>(without);
-    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image.get()));
-    assertFalse(reply(before).hasRefusal());
-
-    var member = new UserGroupRecord().group("shop").user("ann");
-    image.set(ImageUpdate.apply(without, 2, List.of(member)).image());
-    assertEquals(
-        "Node old1 is of an earlier release, which the cluster doesn't take any more since its"
-            + " feature gofka.version is at level 3: start it with the release of node new3",
-        reply(before).getRefusal().getMessage());
-    assertFalse(reply(before.toBuilder().setVersion(8).build()).hasRefusal());
+  void releaseThatIsTooNewIsReachedThroughAnother() throws Exception {
+    int next = Limits.VERSION + 1;
+    String refusal = reply(greeting(next, next)).getRefusal().getMessage();
+    assertTrue(refusal.contains("upgrade through a release in between"), refusal);
   }
 
   @Test
@@ -236,18 +206,24 @@ class GreetingsTest {
   }
 
   @Test
-  void previousReleaseSpeaksItsOwnVersion() throws Exception {
-    assertWelcome(2, 2, 2);
+  void release050IsWelcome() throws Exception {
+    assertWelcome(2, 9, 9);
   }
 
   private void assertWelcome(int least, int latest, int common) throws Exception {
-    HelloRequest other =
-        oldGreeting().toBuilder().setLeastVersion(least).setVersion(latest).build();
+    HelloRequest other = greeting(least, latest);
     HelloReply reply = reply(other);
     assertFalse(reply.hasRefusal());
     assertEquals(Commands.all().size(), reply.getCommandsCount());
     assertEquals(common, Greetings.commonVersion(other.getVersion()));
-    onReply(
-        oldAnswer().toBuilder().setLeastVersion(least).setVersion(latest).clearRefusal().build());
+    onReply(welcome(least, latest));
+  }
+
+  private static HelloRequest greeting(int least, int latest) throws Exception {
+    return oldGreeting().toBuilder().setLeastVersion(least).setVersion(latest).build();
+  }
+
+  private static HelloReply welcome(int least, int latest) throws Exception {
+    return oldAnswer().toBuilder().setLeastVersion(least).setVersion(latest).clearRefusal().build();
   }
 }

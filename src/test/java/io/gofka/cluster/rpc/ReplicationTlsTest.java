@@ -29,7 +29,6 @@ class ReplicationTlsTest extends NodeTlsTest {
     return NodeDialer.forReplication(client.vertx, settings, greetings, new SplittableRandom(1));
   }
 
-  /** A leader with SunJSSE behaves like a node of release 0.3.0. */
   @ParameterizedTest
   @Needs({Need.LINUX, Need.OPENSSL})
   @CsvSource({

@@ -39,7 +39,6 @@ class RegistryVerticleTest {
   private final MemoryTopic topic = new MemoryTopic(Integer.MAX_VALUE);
   private Runnable meanwhile = () -> {};
   private boolean hasLostAnswer;
-  private volatile boolean isLeaderOld;
   private volatile ClusterImage image;
   private Registry registry;
 
@@ -65,9 +64,6 @@ class RegistryVerticleTest {
   }
 
   private Future<Excerpt> answer(Exchange asked) {
-    if (isLeaderOld) {
-      return Future.failedFuture(new ApiException(ErrorCode.UNSUPPORTED_VERSION, "too old"));
-    }
     Excerpt excerpt = topic.answer(asked);
     if (asked.entries().isEmpty() || hasLostAnswer) {
       return Future.succeededFuture(excerpt);
@@ -76,13 +72,6 @@ class RegistryVerticleTest {
     topic.read();
     meanwhile.run();
     return Future.failedFuture(new ApiException(ErrorCode.NETWORK_EXCEPTION, "it is lost"));
-  }
-
-  @Test
-  void leaderOfAnOldReleaseIsNotAskedAgain() {
-    isLeaderOld = true;
-
-    refused(RegistryException.UNREACHABLE, () -> await(registry.versions("a", false)));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.gofka.cluster.rpc.report;
 
 import io.gofka.cluster.rpc.Greetings;
-import io.gofka.cluster.rpc.Limits;
 import io.gofka.cluster.rpc.NodeConnection;
 import io.gofka.cluster.rpc.NodeDialer;
 import io.gofka.cluster.rpc.NodeMethods;
@@ -30,15 +29,6 @@ import java.util.SplittableRandom;
  * until {@link #close(String)}. To be used on one event loop only.
  */
 public final class ReportLinks {
-  /** The node belongs to the cluster, but its release has no reports. */
-  public static final class OldReleaseException extends ApiException {
-    private static final long serialVersionUID = 1L;
-
-    private OldReleaseException() {
-      super(ErrorCode.UNSUPPORTED_VERSION, "runs a release without reports");
-    }
-  }
-
   private final Vertx vertx;
   private final Bus bus;
   private final RpcSettings settings;
@@ -53,8 +43,9 @@ public final class ReportLinks {
 
   /**
    * The next report of a node. Errors: BROKER_NOT_AVAILABLE when it has no process, or closed the
-   * connection; REQUEST_TIMED_OUT when it doesn't answer; UNSUPPORTED_VERSION when its release has
-   * no reports; those of the other node. After an error, the next report is a whole one.
+   * connection; REQUEST_TIMED_OUT when it doesn't answer; UNSUPPORTED_VERSION when its release
+   * can't work with this release; those of the other node. After an error, the next report is a
+   * whole one.
    */
   public Future<ReportFrame> report(String nodeId, HostPort address, long known, Buffer interests) {
     return link(nodeId, address).report(known, interests);
@@ -71,9 +62,7 @@ public final class ReportLinks {
     return link(nodeId, address)
         .connection()
         .compose(
-            connection ->
-                requireReports(connection)
-                    .compose(known -> connection.call(NodeMethods.DASHBOARD, form, timeoutMs)),
+            connection -> connection.call(NodeMethods.DASHBOARD, form, timeoutMs),
             ReportLinks::unsent)
         .compose(
             reply ->
@@ -125,12 +114,6 @@ public final class ReportLinks {
       dialer = new NodeDialer(vertx, settings, Greetings.forDashboard(bus), new SplittableRandom());
     }
     return dialer;
-  }
-
-  private static Future<Void> requireReports(NodeConnection connection) {
-    return connection.version() < Limits.DASHBOARD_VERSION
-        ? Future.failedFuture(new OldReleaseException())
-        : Future.succeededFuture();
   }
 
   private static <T> Future<T> unreachable(Throwable cause) {
@@ -194,8 +177,7 @@ public final class ReportLinks {
     }
 
     private Future<GrpcClientRequest<ReportRequest, Report>> open(NodeConnection made) {
-      return requireReports(made)
-          .compose(known -> made.stream(NodeMethods.REPORTS))
+      return made.stream(NodeMethods.REPORTS)
           .onSuccess(
               opened -> {
                 opened.exceptionHandler(broken -> broke("the connection broke"));

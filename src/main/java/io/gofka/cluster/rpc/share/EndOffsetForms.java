@@ -52,7 +52,9 @@ public final class EndOffsetForms
       throw Refusals.read(reply.getRefusal());
     }
     int expected = question.partitions().size();
-    if (reply.getOffsetsCount() != expected || reply.getErrorCodesCount() != expected) {
+    if (reply.getOffsetsCount() != expected
+        || reply.getErrorCodesCount() != expected
+        || reply.getLeaderEpochsCount() != expected) {
       throw new IllegalArgumentException(
           reply.getOffsetsCount() + " end offsets for " + expected + " partitions");
     }
@@ -62,7 +64,7 @@ public final class EndOffsetForms
                 new EndOffset(
                     ErrorCode.of((short) reply.getErrorCodes(i)),
                     reply.getOffsets(i),
-                    i < reply.getLeaderEpochsCount() ? reply.getLeaderEpochs(i) : -1))
+                    reply.getLeaderEpochs(i)))
         .toList();
   }
 }

@@ -35,9 +35,6 @@ public record NodeCondition(
   /** A pause in the reports is no trouble before this time is over. */
   private static final long PATIENCE_MS = 3_000;
 
-  /** It is up as far as the cluster knows. */
-  private static final NodeCondition OLD_RELEASE = new NodeCondition(Level.INFO, "older release");
-
   private static final NodeCondition UP = new NodeCondition(Level.OK, "up");
 
   private NodeCondition(Level level, String word) {
@@ -69,11 +66,9 @@ public record NodeCondition(
     }
     return silence.orElseGet(
         () ->
-            node.isOfOldRelease()
-                ? OLD_RELEASE
-                : node.heardAtMs() == 0
-                    ? new NodeCondition(Level.INFO, "no report yet")
-                    : behind > 0 ? new NodeCondition(Level.WARN, "catching up") : UP);
+            node.heardAtMs() == 0
+                ? new NodeCondition(Level.INFO, "no report yet")
+                : behind > 0 ? new NodeCondition(Level.WARN, "catching up") : UP);
   }
 
   /**
@@ -87,11 +82,9 @@ public record NodeCondition(
         .or(() -> silence(node, answeredMs, nowMs))
         .orElseGet(
             () ->
-                node.isOfOldRelease()
-                    ? OLD_RELEASE
-                    : node.heardAtMs() == 0 && answeredMs.isEmpty()
-                        ? new NodeCondition(Level.INFO, "no report yet")
-                        : UP);
+                node.heardAtMs() == 0 && answeredMs.isEmpty()
+                    ? new NodeCondition(Level.INFO, "no report yet")
+                    : UP);
   }
 
   private static NodeCondition broken(String predicate) {
@@ -102,10 +95,7 @@ public record NodeCondition(
       NodeState node, OptionalLong answeredMs, long nowMs) {
     long aliveAtMs =
         Math.max(node.heardAtMs(), answeredMs.isEmpty() ? 0 : nowMs - answeredMs.getAsLong());
-    if (node.lost().isEmpty()
-        || node.isOfOldRelease()
-        || aliveAtMs == 0
-        || nowMs - aliveAtMs <= PATIENCE_MS) {
+    if (node.lost().isEmpty() || aliveAtMs == 0 || nowMs - aliveAtMs <= PATIENCE_MS) {
       return Optional.empty();
     }
     return Optional.of(

@@ -31,12 +31,6 @@ record NodesSentence(String said, String rest) {
   static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles, String noun) {
     int count = nodes.size();
     long heard = nodes.stream().filter(node -> node.heardAtMs() > 0).count();
-    long old = nodes.stream().filter(NodeState::isOfOldRelease).count();
-    if (troubles.isEmpty() && old > 0) {
-      return new NodesSentence(
-          old + " of " + count + (old == 1 ? " nodes runs" : " nodes run") + " an older release.",
-          "That release has no reports; its figures come with the upgrade.");
-    }
     if (troubles.isEmpty() && heard < count) {
       return new NodesSentence(
           heard + " of " + count + (heard == 1 ? " nodes has" : " nodes have") + " reported.",

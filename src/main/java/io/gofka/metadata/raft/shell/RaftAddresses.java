@@ -94,8 +94,7 @@ public final class RaftAddresses {
 
   /**
    * Sends a request to another new controller while the quorum is formed. Answered by RpcVerticle.
-   * Errors: those of {@link #HELLO} and {@link #PROMISE}, and UNSUPPORTED_VERSION when the release
-   * there doesn't know such requests.
+   * Errors: those of {@link #HELLO} and {@link #PROMISE}.
    */
   public static final Address<PromiseCall, PromiseReply> ASK_PROMISE =
       new Address<>("raft.ask-promise");

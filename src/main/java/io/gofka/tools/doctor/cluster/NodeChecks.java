@@ -224,14 +224,6 @@ final class NodeChecks {
           .computeIfAbsent(node.release(), any -> new ArrayList<>())
           .add(ClusterFacts.nameOf(node));
     }
-    List<String> earlier =
-        facts.nodes().items().stream()
-            .filter(node -> node.errorCode() == ErrorCode.UNSUPPORTED_VERSION.code())
-            .map(ClusterFacts::nameOf)
-            .toList();
-    if (!earlier.isEmpty()) {
-      byRelease.put("an earlier release", earlier);
-    }
     if (byRelease.size() > 1) {
       verdict.warn(
           Cause.MIXED_VERSIONS,

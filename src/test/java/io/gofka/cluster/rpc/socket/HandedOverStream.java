@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 
 /**
  * An HTTP/2 stream whose headers are exchanged. One side is handed over with the first data. The
- * other side, the peer, stays with Vert.x, as in a node of release 0.2.0.
+ * other side, the peer, stays with Vert.x.
  */
 final class HandedOverStream implements AutoCloseable {
   enum Side {

@@ -93,29 +93,4 @@ class NodeConditionTest {
         NodeCondition.ofController(lost, Optional.empty(), OptionalLong.of(9_000), NOW_MS)
             .trouble());
   }
-
-  /** Also when it has reported before it went back to the older release. */
-  @Test
-  void nodeOfAnOlderReleaseIsNotInTrouble() {
-    for (long heardAtMs : new long[] {0, NOW_MS - 60_000}) {
-      NodeState old =
-          new NodeState(
-              "gofka-2",
-              2,
-              Set.of(Role.BROKER, Role.CONTROLLER),
-              Optional.empty(),
-              heardAtMs,
-              Optional.of(
-                  new NoReport(NoReport.Kind.OLD_RELEASE, "runs a release without reports")),
-              new Report());
-      for (NodeCondition condition :
-          java.util.List.of(
-              NodeCondition.ofBroker(old, image(false, false), Optional.empty(), 0, NOW_MS),
-              NodeCondition.ofController(old, Optional.empty(), OptionalLong.of(NOW_MS), NOW_MS))) {
-        assertEquals(Level.INFO, condition.level());
-        assertEquals("older release", condition.word());
-        assertEquals(Optional.empty(), condition.trouble());
-      }
-    }
-  }
 }

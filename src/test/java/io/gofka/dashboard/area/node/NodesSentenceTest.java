@@ -3,13 +3,9 @@ package io.gofka.dashboard.area.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
-import io.gofka.dashboard.cluster.NoReport;
-import io.gofka.dashboard.cluster.NodeState;
-import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -62,26 +58,6 @@ class NodesSentenceTest {
     broker(2, 40);
     assertEquals(
         "1 of 2 nodes has reported. The others are registered; this page waits for their figures.",
-        said());
-  }
-
-  @Test
-  void nodesOfAnOlderReleaseHaveNoFigures() {
-    broker(1, 60);
-    NodeState other = cluster.nodes.get("gofka-1");
-    cluster.nodes.put(
-        "gofka-2",
-        new NodeState(
-            "gofka-2",
-            2,
-            other.roles(),
-            Optional.empty(),
-            0,
-            Optional.of(new NoReport(NoReport.Kind.OLD_RELEASE, "runs a release without reports")),
-            new Report()));
-    assertEquals(
-        "1 of 2 nodes runs an older release. That release has no reports; its figures come with the"
-            + " upgrade.",
         said());
   }
 }

@@ -7,7 +7,9 @@ import io.gofka.cli.mirror.PromotionRisks.Risk;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.schema.SchemaWarnings;
 import io.gofka.cli.text.Ages;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Fault;
+import io.gofka.client.connection.KafkaConnection;
 import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -15,7 +17,9 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.plan.MetricsTopics;
 import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.platform.config.NamePattern;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.PromotionStep;
+import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
@@ -132,7 +136,21 @@ final class PromoteMirror implements Callable<Integer> {
     return finish(ending, List.of());
   }
 
+  /** Such a broker copies no share groups, and doesn't say so. HoldCommits is new in 0.5.0. */
+  private boolean hasBrokerBefore050() {
+    var call = Call.of(KafkaConnection.versionsRequest());
+    return tools.askBrokers(call).await().indefinitely().stream()
+        .map(ApiVersionsResponse::apiKeys)
+        .anyMatch(apis -> apis.stream().noneMatch(it -> it.apiKey() == ApiKey.HOLD_COMMITS.id()));
+  }
+
   private int promoteWithoutLoss(Map<UUID, String> ending) throws InterruptedException {
+    if (hasBrokerBefore050()) {
+      return connection.fail(
+          new CommandError(
+              "UNSUPPORTED",
+              "A broker runs a release before 0.5.0, which copies no share groups. Upgrade it, or give --force to accept a loss."));
+    }
     var ready = repeat(PromotionStep.CHECK, about(Set.of()).topics(pattern));
     if (!ready.waiting().isEmpty()) {
       return timedOut(

@@ -135,7 +135,7 @@ export class Settings {
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
     if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records are deleted by the retention time and size.';
     if (name === 'retention.bytes') return 'The oldest segments of larger partitions are deleted within 5 min.';
-    if (name === 'remote.storage.enable' && !gap('internals')) return value === 'true' ? 'Records are uploaded to the bucket, also the old ones. The cluster can’t go back to a release without tiered storage.' : 'The topic loses its records in the bucket; those on the disks stay. Until the objects are deleted, “gofka tiered restore” lists them. It needs remote.log.delete.on.disable.';
+    if (name === 'remote.storage.enable' && !gap('internals')) return value === 'true' ? 'Records are uploaded to the bucket, also the old ones.' : 'The topic loses its records in the bucket; those on the disks stay. Until the objects are deleted, “gofka tiered restore” lists them. It needs remote.log.delete.on.disable.';
     if (name === 'max.message.bytes') return 'Larger batches are refused.';
     return this.#find(name)?.about ?? '';
   }

@@ -5,7 +5,7 @@ package io.gofka.common;
  * <em>stalled</em>. A disk that answers quickly with errors is quick.
  */
 public enum DiskHealth {
-  /** Nothing probes the disk, as during a start or in an earlier release. */
+  /** Nothing probes the disk, as during a start. */
   UNKNOWN(0, "isn't probed"),
   QUICK(1, "is fast again"),
   /** A recent probe was late, which is usual under load. */

@@ -6,9 +6,6 @@ import java.util.regex.Pattern;
 
 /** Values of settings with units, such as {@code 7d} and {@code 1GiB}. Kafka has ms and bytes. */
 public final class SettingValues {
-  /** Release 0.3.0 reads at most four digits before the unit of a size in a cluster file. */
-  private static final int MAX_SIZE_AMOUNT = 9_999;
-
   private static final List<String> SIZE_UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
   private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,17}");
 
@@ -81,7 +78,7 @@ public final class SettingValues {
     String best = value;
     for (String unit : units) {
       long step = Long.parseLong(parse(name, "1" + unit));
-      if (number % step == 0 && (isTime(name) || number / step <= MAX_SIZE_AMOUNT)) {
+      if (number % step == 0) {
         best = number / step + unit;
       }
     }

@@ -2,12 +2,10 @@ package io.gofka.node;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.Declaration;
-import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeclarationNote;
 import io.gofka.protocol.message.NoteDeclarationsCommand;
 import io.gofka.tools.clusterfile.plan.EarlierStarts;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,7 +19,7 @@ final class ClusterFileNotes implements EarlierStarts {
   /** Which of the file's declarations a start applies. */
   enum Scope {
     NEW,
-    /** Nodes of an earlier release were registered when this broker started. */
+    /** The metadata comes from a release before 0.4.0, which applied the file without notes. */
     NEW_AT_UPGRADE,
     ALL
   }
@@ -33,7 +31,6 @@ final class ClusterFileNotes implements EarlierStarts {
   private final boolean unknown;
   private final Declaration file;
   private final boolean rolledBack;
-  private Optional<NoteDeclarationsCommand> unsent = Optional.empty();
 
   /**
    * @param controller throws an {@link ApiException} if the command fails
@@ -77,38 +74,12 @@ final class ClusterFileNotes implements EarlierStarts {
     return unknown;
   }
 
-  /** A controller of an earlier release takes no notes; they wait for {@link #resend}. */
   @Override
   public void note(Set<Declaration> settled) {
-    unsent =
-        Optional.of(
-            new NoteDeclarationsCommand()
-                .brokerId(brokerId)
-                .declarations(
-                    Stream.concat(settled.stream(), Stream.of(file))
-                        .map(Declaration::id)
-                        .toList()));
-    try {
-      send();
-    } catch (ApiException failure) {
-      if (failure.errorCode() != ErrorCode.UNSUPPORTED_VERSION) {
-        throw failure;
-      }
-    }
-  }
-
-  /** Returns whether the controller has all notes. */
-  boolean resend() {
-    try {
-      send();
-      return true;
-    } catch (ApiException notYet) {
-      return false;
-    }
-  }
-
-  private void send() {
-    unsent.ifPresent(controller);
-    unsent = Optional.empty();
+    controller.accept(
+        new NoteDeclarationsCommand()
+            .brokerId(brokerId)
+            .declarations(
+                Stream.concat(settled.stream(), Stream.of(file)).map(Declaration::id).toList()));
   }
 }

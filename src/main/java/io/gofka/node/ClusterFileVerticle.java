@@ -97,7 +97,7 @@ final class ClusterFileVerticle extends BusVerticle {
   /**
    * Completes after the first attempt. The broker's handlers must answer relayed requests.
    *
-   * @param upgrades whether nodes of an earlier release were registered before this broker
+   * @param upgrades see {@link Scope#NEW_AT_UPGRADE}
    */
   static Future<Void> apply(
       NodeContext node, ClusterFile file, int brokerId, Registry registry, boolean upgrades) {
@@ -106,10 +106,7 @@ final class ClusterFileVerticle extends BusVerticle {
     return node.stages().control(verticle).compose(started -> verticle.attempted.future());
   }
 
-  /**
-   * Lets the next start know of the upgrade, if this start ends before it has noted the file. A
-   * controller of an earlier release refuses, but is itself a sign of the upgrade.
-   */
+  /** Lets the next start know of the upgrade, if this start ends before it has noted the file. */
   static Future<Void> noteUpgrade(NodeContext node, int brokerId) {
     return ForwardingVerticle.ask(
             node.bus(),
@@ -136,11 +133,7 @@ final class ClusterFileVerticle extends BusVerticle {
   private void work() {
     try (Gofka client = connect()) {
       try {
-        ClusterFileNotes notes = notes();
-        attempts(new Applier(Tools.of(client), () -> Optional.of(registry), file), notes);
-        while (!stopping && !notes.resend()) {
-          Thread.sleep(MAX_PAUSE_MS);
-        }
+        attempts(new Applier(Tools.of(client), () -> Optional.of(registry), file), notes());
       } finally {
         Thread.interrupted(); // The client closes in order.
       }

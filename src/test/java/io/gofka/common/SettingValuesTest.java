@@ -20,9 +20,10 @@ class SettingValuesTest {
     "retention.ms, 604800000, 7d",
     "retention.ms, 10001000, 10001s",
     "retention.bytes, 10737418240, 10GiB",
-    "retention.bytes, 10738466816, 10738466816"
+    "retention.bytes, 10738466816, 10241MiB"
   })
-  void exportsHaveOnlyFormsThatEarlierReleasesRead(String name, String value, String text) {
+  void valueGetsTheLargestUnitThatKeepsItExact(String name, String value, String text) {
     assertEquals(text, SettingValues.withUnit(name, value));
+    assertEquals(value, SettingValues.parse(name, text));
   }
 }

@@ -116,7 +116,7 @@ public final class ClientTarget implements RestoreTarget {
 
   @Override
   public Optional<Unfinished> find(String restore) {
-    return explainingOldNodes(() -> await(tools.mirrors().list())).stream()
+    return requiringGofka(() -> await(tools.mirrors().list())).stream()
         .filter(
             mirror ->
                 mirror.name().equals(restore)
@@ -216,7 +216,7 @@ public final class ClientTarget implements RestoreTarget {
             .action(MirrorAction.CREATE_RESTORE.code())
             .source(point)
             .sourceClusterId(backupClusterId);
-    var _ = explainingOldNodes(() -> await(tools.mirrors().alter(request)));
+    var _ = requiringGofka(() -> await(tools.mirrors().alter(request)));
     hasBegun = true;
   }
 
@@ -225,15 +225,14 @@ public final class ClientTarget implements RestoreTarget {
     return hasBegun;
   }
 
-  /** Apache Kafka lacks the requests, and a controller of release 0.3.0 lacks the action. */
-  private static <T> T explainingOldNodes(Supplier<T> request) {
+  /** Apache Kafka lacks the requests. */
+  private static <T> T requiringGofka(Supplier<T> request) {
     try {
       return request.get();
     } catch (GofkaException failure) {
-      if (isUnsupported(failure) || failure.getMessage().contains("unknown action")) {
+      if (isUnsupported(failure)) {
         throw new BackupException(
-            BackupException.Kind.REFUSED,
-            "A restore needs a cluster of Gofka in which all nodes run a later release than 0.3.0. `gofka cluster` shows the nodes.");
+            BackupException.Kind.REFUSED, "A restore needs a cluster of Gofka.");
       }
       throw failure;
     }

@@ -74,7 +74,7 @@ final class Holds {
     beganMs = source.nowMs();
     granted = source.hold(brokers, new HoldCommitsRequest().holdId(holdId), GRANT_WAIT_MS);
     if (hasError(ErrorCode.UNSUPPORTED_VERSION)) {
-      refusal = "Only Gofka can hold commits, and only if no broker runs release 0.4.0 or earlier.";
+      refusal = "Only Gofka can hold commits.";
     } else if (hasError(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)) {
       refusal =
           "To hold commits, the user needs Write on the transactional id %s."

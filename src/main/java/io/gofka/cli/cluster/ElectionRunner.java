@@ -67,7 +67,7 @@ final class ElectionRunner {
       return connection.fail(
           new CommandError(
               "UNSUPPORTED",
-              "--without needs a broker and an active controller of a Gofka release after 0.3.0: %s. Start the missing brokers. Apache Kafka and earlier releases otherwise offer only unclean.leader.election.enable, which loses records."
+              "--without needs Gofka: %s. Start the missing brokers. Apache Kafka otherwise offers only unclean.leader.election.enable, which loses records."
                   .formatted(Failures.reason(failure))));
     }
   }

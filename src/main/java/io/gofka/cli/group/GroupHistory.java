@@ -47,9 +47,7 @@ final class GroupHistory implements Callable<Integer> {
       return connection.fail(
           new CommandError(
               ErrorCode.UNSUPPORTED_VERSION.toString(),
-              "The coordinator of '"
-                  + group
-                  + "' keeps no history: it is an earlier release of Gofka, or another product."));
+              "The coordinator of '" + group + "' keeps no history: only Gofka does."));
     }
     HistoryReport report = new HistoryReport(history.get(), ZoneId.systemDefault()).last(last);
     if (connection.json()) {

@@ -51,7 +51,7 @@ record StatefulSetPods(ApiServer api, String name) implements BrokerPods {
         number(set, MEMBERS));
   }
 
-  /** For {@link Rollback}. Empty without a StatefulSet, and with the chart of release 0.3.0. */
+  /** For {@link Rollback}. Empty without a StatefulSet, or if it lacks the annotation. */
   Optional<String> retention() {
     return api.get(path()).map(set -> annotations(set).getString(RETENTION));
   }

@@ -24,7 +24,7 @@ public final class SchemaWarnings {
 
   private static String reason(Throwable cause) {
     return cause instanceof RegistryException refusal && refusal.status() == 404
-        ? "That needs the registry of Gofka 0.3.0 or later."
+        ? "That needs Gofka's registry."
         : cause.getMessage()
             + " To check it, run 'gofka schemas take-over --dry-run' with the registry's options.";
   }

@@ -33,7 +33,7 @@ record ClaimReport(ClaimBucketResponse preview) {
     }
     if (preview.conflict() && preview.marks().isEmpty()) {
       out.println("Another cluster with the same id has used the bucket, but has no mark there.");
-      out.println("Make sure that it is stopped: release 0.2.0 writes no marks.");
+      out.println("Make sure that it is stopped.");
     }
     for (ForeignMark mark : preview.marks()) {
       out.println(

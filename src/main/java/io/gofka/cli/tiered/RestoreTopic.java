@@ -12,7 +12,6 @@ import io.gofka.common.Clock;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.restore.RestoreVerticle;
-import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.RestoreTopicRequest.ReplacedConfig;
 import io.gofka.protocol.message.RestoreTopicResponse;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Parameters;
         "Restore a deleted topic or another cluster's topic from the bucket, or list such topics.",
     abbreviateSynopsis = true)
 final class RestoreTopic implements Callable<Integer> {
-  private static final int FIRST_VERSION_WITH_HISTORY = 1;
-
   @Mixin private ClientConnection connection;
 
   @Parameters(
@@ -78,30 +75,16 @@ final class RestoreTopic implements Callable<Integer> {
     }
     int timeoutMs = (int) connection.timeout().toMillis();
     var request = new RestoreTopicRequest().source(source).name(name).timeoutMs(timeoutMs);
-    request.replicationFactor(replicas == null ? -1 : replicas);
+    request.replicationFactor(replicas == null ? -1 : replicas).history(history);
     SettingText.parseAll(settings, connection::mistake)
         .forEach((key, value) -> request.configs().add(new ReplacedConfig().key(key).value(value)));
-    var call =
-        new Call<>(
-            ApiKey.RESTORE_TOPIC,
-            version -> withHistory(request, version),
-            RestoreTopicResponse.class,
-            timeoutMs);
+    var call = Call.of(request, timeoutMs);
     return connection.ask(
         tools ->
             source.isEmpty()
                 ? tools.askOnce(call)
                 : tools.requireController().chain(() -> tools.askOnce(call)),
         this::print);
-  }
-
-  private RestoreTopicRequest withHistory(RestoreTopicRequest request, int version) {
-    if (history != null && version < FIRST_VERSION_WITH_HISTORY) {
-      throw new ApiException(
-          ErrorCode.INVALID_REQUEST,
-          "A broker of release 0.2.0 can't follow --history. Upgrade the brokers.");
-    }
-    return request.history(history);
   }
 
   private void print(RestoreTopicResponse answer) {

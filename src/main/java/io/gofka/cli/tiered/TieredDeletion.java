@@ -30,8 +30,8 @@ public record TieredDeletion(Plan deletion, String outlook) implements Plan {
   private static final long UNKNOWN = -1;
 
   /**
-   * The unchanged plan unless the brokers promise a restore. Apache Kafka and release 0.2.0 don't,
-   * and no broker tells a user who may not describe the cluster.
+   * The unchanged plan unless the brokers promise a restore. Apache Kafka doesn't, and no broker
+   * tells a user who may not describe the cluster.
    */
   public static Plan of(Tools tools, String topic, Plan deletion) {
     return mayBeTiered(tools, topic)

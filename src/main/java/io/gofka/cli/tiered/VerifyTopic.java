@@ -2,8 +2,6 @@ package io.gofka.cli.tiered;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.client.connection.Call;
-import io.gofka.client.connection.ClientException;
-import io.gofka.client.connection.Failures;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.verify.VerifyVerticle;
@@ -62,8 +60,6 @@ final class VerifyTopic implements Callable<Integer> {
     boolean hasBegun = !request.folder().isEmpty();
     return tools
         .askThroughOutage(call, VerifyTopic::requireNoError, hasBegun ? MAX_OUTAGE : Duration.ZERO)
-        .onFailure()
-        .transform(VerifyTopic::withRemedy)
         .await()
         .indefinitely();
   }
@@ -73,15 +69,5 @@ final class VerifyTopic implements Callable<Integer> {
       throw new ApiException(
           ErrorCode.of(answer.errorCode()), String.valueOf(answer.errorMessage()));
     }
-  }
-
-  private static Throwable withRemedy(Throwable cause) {
-    return Failures.original(cause) instanceof ClientException failure
-            && failure.kind() == ClientException.Kind.UNSUPPORTED
-        ? new ClientException(
-            failure.kind(),
-            failure.getMessage()
-                + ". The command needs brokers of Gofka after 0.2.0: upgrade all brokers.")
-        : cause;
   }
 }

@@ -1,6 +1,5 @@
 package io.gofka.cli.topic;
 
-import static io.gofka.common.ProtectionRule.PROTECTED_PATTERN;
 import static io.gofka.common.ProtectionRule.UNPROTECTED_PATTERN;
 
 import io.gofka.cli.ClientConnection;
@@ -173,9 +172,7 @@ abstract class ChangeProtection implements Callable<Integer> {
     } else if (code.matches("INVALID_(CONFIG|REQUEST)|UNKNOWN_SERVER_ERROR")
         || refused.getMessage().contains("IncrementalAlterConfigs")) {
       // Kafka 2.8 and 3.9 answer UNKNOWN_SERVER_ERROR for a list that they don't know.
-      remedy =
-          "This command needs a release of Gofka after 0.4.0 on all nodes. With 0.4.0, set %s for all brokers. Apache Kafka can't protect topics."
-              .formatted(protects ? PROTECTED_PATTERN : UNPROTECTED_PATTERN);
+      remedy = "This command needs Gofka 0.5.0 or later. Apache Kafka can't protect topics.";
     } else {
       return refused;
     }

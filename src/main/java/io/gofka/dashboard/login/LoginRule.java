@@ -122,7 +122,7 @@ public final class LoginRule {
     return brokers()
         .filter(broker -> broker.facts().security().isEmpty())
         .findFirst()
-        .map(broker -> "broker " + broker.id() + " runs an earlier release, which doesn't say");
+        .map(broker -> "the registration of broker " + broker.id() + " doesn't say");
   }
 
   /**

@@ -3,7 +3,7 @@ package io.gofka.dashboard.report;
 import io.gofka.dashboard.cluster.Section;
 
 /**
- * A broker's damaged records. Release 0.3.0 doesn't report them.
+ * A broker's damaged records.
  *
  * @param replicas that have damaged records now
  * @param found ranges since the broker's start

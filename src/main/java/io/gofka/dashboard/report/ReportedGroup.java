@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param state in Kafka's words, such as {@code Stable}
  * @param protocol what the members are, such as {@code consumer}
  * @param positions by topic and partition
- * @param emptySince when its last member left; nodes of 0.1.0 don't report that
+ * @param emptySince when its last member left
  * @param who the members, by member id
  * @param named the topics that the history names
  * @param history as {@link io.gofka.broker.api.group.HistoryJson} writes it; views pass it on

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A broker's set-aside folders. Release 0.3.0 doesn't report them.
+ * A broker's set-aside folders.
  *
  * @param kept number of the folders that may have the last copy of committed records
  * @param expiring number of the other folders

@@ -4,7 +4,7 @@ import io.gofka.common.DiskHealth;
 import io.gofka.dashboard.cluster.Section;
 
 /**
- * Whether a disk of a node is stalled. Release 0.3.0 doesn't report it.
+ * Whether a disk of a node is stalled.
  *
  * @param code of the worst disk's {@link DiskHealth}
  */

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
  * or restored from a backup, has no epoch or another one.
  *
  * <p>A single node stores the epoch only if it has transactions. Its next start as a single node
- * ignores the epoch, unless that start is of release 0.3.0.
+ * ignores the epoch.
  */
 public final class FileCleanStop {
   static final String NAME = "clean-stop";

@@ -78,7 +78,7 @@ public final class FileNodeRecovery implements AutoCloseable {
           SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR);
 
   /**
-   * @param history kept beside the image, because release 0.3.0 must get the same digest
+   * @param history kept beside the image, because it is not part of the digest
    */
   private record StoredMetadata(
       Optional<MetadataExport> metadata, long lastTerm, QuorumHistory history) {

@@ -80,8 +80,7 @@ public final class GroupAdmin {
 
   /**
    * The last rebalances of a group of any type, as {@link GofkaField} carries them. Empty if the
-   * coordinator doesn't send any: it is another product or an earlier release, or there is no such
-   * group.
+   * coordinator doesn't send any: it is another product, or there is no such group.
    */
   public Uni<Optional<JsonObject>> history(String group) {
     return loop.uni(() -> members.history(group));

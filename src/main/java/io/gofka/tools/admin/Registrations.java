@@ -19,8 +19,8 @@ public final class Registrations {
   }
 
   /**
-   * Gofka since 0.3.0 refuses with INVALID_REPLICA_ASSIGNMENT if the broker has a replica. Other
-   * controllers don't check that.
+   * Gofka refuses with INVALID_REPLICA_ASSIGNMENT if the broker has a replica. Other controllers
+   * don't check that.
    *
    * @return whether the controller says that the broker has a cordon now
    */

@@ -35,9 +35,7 @@ import java.util.TreeMap;
  */
 public final class UserAdmin {
   public static final String INCOMPLETE_REMOVAL =
-      "The user's connections, delegation tokens and memberships may remain, because nodes run"
-          + " Apache Kafka or an earlier release of Gofka. After an upgrade of Gofka, add the user"
-          + " and remove it again.";
+      "The user's connections, delegation tokens and memberships may remain: the cluster has confirmed only the removal of the passwords.";
 
   private final Cluster cluster;
 

@@ -39,7 +39,7 @@ public final class UserGroupAdmin {
                 cluster.ask(Call.of(new DescribeUserGroupsRequest())).map(UserGroupAdmin::members));
   }
 
-  /** The same; empty for Apache Kafka, an earlier release, or a cluster without an authorizer. */
+  /** The same; empty for Apache Kafka or a cluster without an authorizer. */
   public Uni<Optional<SortedMap<String, List<String>>>> listIfSupported() {
     return list()
         .map(Optional::of)

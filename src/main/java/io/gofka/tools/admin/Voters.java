@@ -63,8 +63,8 @@ public final class Voters {
   }
 
   /**
-   * The same, but Gofka since 0.3.0 refuses with INVALID_REQUEST unless a majority of the remaining
-   * voters answers. Other controllers don't check that.
+   * The same, but Gofka refuses with INVALID_REQUEST unless a majority of the remaining voters
+   * answers. Other controllers don't check that.
    */
   public Uni<Void> removeIfMajorityRuns(int id) {
     return cluster

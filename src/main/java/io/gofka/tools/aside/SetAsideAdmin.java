@@ -21,7 +21,7 @@ public record SetAsideAdmin(Tools tools) {
   private static final BrokerSurvey SURVEY =
       new BrokerSurvey(
           "the set-aside folders of broker %s are unknown",
-          "Apache Kafka and Gofka up to 0.3.0 don't list them; look for folders that end in -stray or -aside in its log directories");
+          "Apache Kafka doesn't list them; look for folders that end in -stray or -aside in its log directories");
 
   /**
    * The folders, sorted by broker. Each broker and each log directory that can't be asked is a

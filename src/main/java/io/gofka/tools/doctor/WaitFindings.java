@@ -160,9 +160,7 @@ public final class WaitFindings {
             step(
                 "Repair the unreadable replica on %s, and keep its files; the broker has logged the error.",
                 election.brokersWith(LogState.UNREADABLE, brokers)),
-            step(
-                "No report comes from the running %s: check the disk, and upgrade an earlier release.",
-                silent.get(true)),
+            step("No report comes from the running %s: check the disk.", silent.get(true)),
             step("Don't give up %s.", election.brokersWith(LogState.READABLE, brokers)))
         .flatMap(step -> step)
         .collect(Collectors.joining(" "));

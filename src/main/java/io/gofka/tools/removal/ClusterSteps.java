@@ -125,7 +125,7 @@ final class ClusterSteps implements Steps {
     }
   }
 
-  /** Kafka has the request since 4.4, and Gofka when all nodes run 0.3.0. */
+  /** Kafka has the request since 4.4. */
   private Result unregisterController() {
     try {
       return change(

@@ -29,7 +29,7 @@
  *   <li>{@code REPLICAS_LEFT}: a move has failed, or the broker may have a partition that the user
  *       may not describe.
  *   <li>{@code BROKER_SILENT}: the broker is not fenced, but can't be reached.
- *   <li>{@code CANNOT_CORDON}: the cluster is being upgraded, or is Apache Kafka before 4.3.
+ *   <li>{@code CANNOT_CORDON}: the cluster is Apache Kafka before 4.3.
  *   <li>{@code STATIC_QUORUM}: Apache Kafka's voters are fixed in its files.
  *   <li>{@code NO_EFFECT}: the cluster accepts a step, but doesn't change. See the active
  *       controller's log.

@@ -22,7 +22,7 @@ public record ScrubAdmin(Tools tools, Optional<String> topic) {
   static final BrokerSurvey SURVEY =
       new BrokerSurvey(
           "it is unknown whether broker %s has damaged records",
-          "Apache Kafka and Gofka up to 0.3.0 neither scrub nor report damage");
+          "Apache Kafka neither scrubs nor reports damage");
 
   /** Asks all registered brokers. */
   public Uni<Partial<List<BrokerDamage>>> describe() {

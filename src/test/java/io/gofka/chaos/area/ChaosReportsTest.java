@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The sections of chaos as a node of 0.1.0 sends them, and what browsers get of them. */
+/** The sections of chaos as another node sends them, and what browsers get of them. */
 class ChaosReportsTest {
   private static final String STORY =
       """

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The section {@code clients} as a node of 0.1.0 sends and reads it. */
+/** The section {@code clients} as another node sends and reads it. */
 class TrafficReportsTest {
   private static final String PRODUCER =
       """

@@ -218,12 +218,6 @@ class ElectWithoutTest {
   @Test
   void brokerWithoutTheApiIsRefused() {
     nodes.offerOnly(EnumSet.complementOf(EnumSet.of(ApiKey.ELECT_BY_LOGS)));
-    assertRun(1, "--without 2 --yes", "Apache Kafka and earlier releases");
-  }
-
-  @Test
-  void earlierControllerIsRefused() {
-    error = ErrorCode.UNSUPPORTED_VERSION;
-    assertRun(1, "--without 2 --yes", "an active controller of a Gofka release after 0.3.0");
+    assertRun(1, "--without 2 --yes", "Apache Kafka otherwise offers only");
   }
 }

@@ -107,7 +107,8 @@ class LoginRuleOfOtherNodesTest {
 
   @Test
   void pageIsClosedWhileTheNodeDoesNotKnow() {
-    assertClosed("broker 2 runs an earlier release", visualizer(broker(OPEN), EARLIER_RELEASE));
+    assertClosed(
+        "the registration of broker 2 doesn't say", visualizer(broker(OPEN), EARLIER_RELEASE));
     assertClosed("no broker is registered", visualizer(USER));
     assertClosed(
         "no metadata",

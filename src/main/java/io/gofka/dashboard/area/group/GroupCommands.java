@@ -119,9 +119,7 @@ final class GroupCommands {
                 found.orElseThrow(
                     () ->
                         Refused.notFound(
-                            "There is no group "
-                                + group
-                                + ", or its coordinator is Apache Kafka or an earlier release of Gofka.")));
+                            "There is no group " + group + ", or its coordinator is not Gofka.")));
   }
 
   private Future<Removed> remove(Arguments wanted) {

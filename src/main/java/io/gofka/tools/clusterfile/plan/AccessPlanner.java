@@ -132,7 +132,7 @@ final class AccessPlanner {
               line ->
                   steps.conflict(
                       line,
-                      "the cluster can't have user groups, which need Gofka 0.3.0 and authorizer.class.name"));
+                      "the cluster can't have user groups, which need Gofka and authorizer.class.name"));
       return;
     }
     Map<String, List<String>> actual = state.userGroups().get();

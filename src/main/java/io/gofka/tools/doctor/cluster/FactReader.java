@@ -381,9 +381,7 @@ public final class FactReader {
                     .onFailure()
                     .transform(
                         none ->
-                            new ApiException(
-                                ErrorCode.UNSUPPORTED_VERSION,
-                                "only Gofka from 0.3.0 on has them")))
+                            new ApiException(ErrorCode.UNSUPPORTED_VERSION, "only Gofka has them")))
         .map(
             answer -> {
               AdminCalls.check(answer.errorCode(), answer.errorMessage());

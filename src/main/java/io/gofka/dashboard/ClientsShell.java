@@ -11,7 +11,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.ClusterShell;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.tools.admin.Tools;
@@ -22,7 +21,6 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The dashboard's Kafka clients, one for each caller.
@@ -112,11 +110,6 @@ final class ClientsShell {
       for (Endpoint endpoint : broker.endpoints()) {
         if (endpoint.port() == address.port()
             && endpoint.host().orElse(address.host()).equals(address.host())) {
-          if (!caller.principal().tokenGroups().orElse(Set.of()).isEmpty()
-              && Features.nodesWithoutUserGroups(cluster.image()).contains(broker.nodeId())) {
-            return Future.failedFuture(
-                "broker " + broker.id() + " runs a release without user groups; upgrade it");
-          }
           RelayedRequest relayed =
               new RelayedRequest(caller.principal(), caller.host(), endpoint.listener(), request);
           return cluster.relay(broker.nodeId(), relayed.bytes(), RELAY_TIMEOUT_MS);

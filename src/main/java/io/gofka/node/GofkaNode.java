@@ -125,8 +125,7 @@ public final class GofkaNode implements RunningNode {
             bus,
             stages,
             new LogShards(run.processors()),
-            new NodePermissions(
-                vertx, bus, loops, config.kafka(), config.server().nodeId(), broken),
+            new NodePermissions(vertx, bus, loops, config.kafka(), broken),
             new AuditLog(
                 (delayMs, action) -> Contexts.setTimer(auditLoop, delayMs, id -> action.run())),
             broken);
@@ -294,6 +293,7 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> protocol)
         .compose(loaded -> others.connect())
         .compose(next -> server.isController() ? startController() : followMetadata())
+        .compose(next -> refuseOldCluster())
         .compose(next -> context.permissions().load())
         .compose(
             next ->
@@ -313,6 +313,20 @@ public final class GofkaNode implements RunningNode {
         .loops()
         .callOnControlLoop(registration::keepControllerRegistered)
         .compose(listening -> controller.start());
+  }
+
+  /** A node that is only a visualizer decides nothing, and starts without an active controller. */
+  private Future<Void> refuseOldCluster() {
+    if (!config.server().isBroker() && !config.server().isController()) {
+      return Future.succeededFuture();
+    }
+    return stages
+        .loops()
+        .callOnControlLoop(
+            () ->
+                registration
+                    .requireNoOldNodes()
+                    .onSuccess(none -> controller.allowRequiredLevel()));
   }
 
   private Future<Void> followMetadata() {

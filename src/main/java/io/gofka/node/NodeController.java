@@ -42,6 +42,7 @@ final class NodeController {
   private final NodeConfig config;
   private final FileMetadataDirectory metadata;
   private final FormationVerticle formation;
+  private volatile Optional<ControllerVerticle> verticle = Optional.empty();
 
   NodeController(NodeContext node, NodeDirectories directories) {
     this.node = node;
@@ -102,8 +103,9 @@ final class NodeController {
   private Future<Void> start(ReplicaIdentity identity, Optional<Stage> renewal) {
     var self = new ReplicaKey(config.server().nodeId(), identity.directoryId());
     ReplicatedLog log = replicatedLog(identity, renewal.isPresent());
+    verticle = Optional.of(new ControllerVerticle(node.bus(), log, config.kafka(), settings()));
     return node.stages()
-        .control(new ControllerVerticle(node.bus(), log, config.kafka(), settings()))
+        .control(verticle.get())
         .compose(
             started ->
                 renewal.isEmpty()
@@ -112,6 +114,11 @@ final class NodeController {
                         .control(
                             new VoteRenewalVerticle(
                                 node.bus(), metadata.disk(), self, renewal.get())));
+  }
+
+  /** See {@link ControllerVerticle#allowRequiredLevel}. Does nothing without that role. */
+  void allowRequiredLevel() {
+    verticle.ifPresent(ControllerVerticle::allowRequiredLevel);
   }
 
   /** Only a directory that has joined a quorum can be the replacement of a damaged directory. */

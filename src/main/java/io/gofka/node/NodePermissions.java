@@ -41,7 +41,6 @@ final class NodePermissions {
   private final Bus bus;
   private final EventLoops loops;
   private final BrokerConfig config;
-  private final String nodeId;
   private final long startedMs = Clock.SYSTEM.timestampMs();
   private final Promise<String> broken;
   private final Optional<AclAuthorizer> authorizer;
@@ -58,14 +57,8 @@ final class NodePermissions {
   private UserGroupWarnings groupWarnings;
 
   NodePermissions(
-      Vertx vertx,
-      Bus bus,
-      EventLoops loops,
-      BrokerConfig config,
-      String nodeId,
-      Promise<String> broken) {
+      Vertx vertx, Bus bus, EventLoops loops, BrokerConfig config, Promise<String> broken) {
     this.config = config;
-    this.nodeId = nodeId;
     this.vertx = vertx;
     this.bus = bus;
     this.loops = loops;
@@ -150,8 +143,7 @@ final class NodePermissions {
   private void publish() {
     authorizer.orElseThrow().use(index.withListedGroups(indexed.groupsByUser()));
     if (groupWarnings == null && index.namesGroups()) {
-      groupWarnings =
-          new UserGroupWarnings(nodeId, BrokerSaslKeys.hasGroupsClaim(config), startedMs);
+      groupWarnings = new UserGroupWarnings(BrokerSaslKeys.hasGroupsClaim(config), startedMs);
     }
     if (groupWarnings != null) {
       groupWarnings.after(index, indexed).forEach(LOG::warn);

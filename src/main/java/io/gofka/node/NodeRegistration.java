@@ -11,6 +11,7 @@ import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
+import io.gofka.metadata.controller.OldNodesShell;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
@@ -32,6 +33,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.CordonedDirs;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.protocol.message.CreatePartitionsRequest;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,37 @@ final class NodeRegistration {
     this.bus = bus;
     this.config = config;
     this.incarnationId = incarnationId;
+  }
+
+  /**
+   * Fails while nodes of a release before 0.5.0 run in the cluster. Comes before any registration,
+   * so that the operator can start this node with its former release again.
+   */
+  Future<Void> requireNoOldNodes() {
+    return currentImage()
+        .compose(
+            known ->
+                Features.hasRequiredLevel(known)
+                    ? Future.succeededFuture(known)
+                    // An empty command is answered when this node's image is up to date.
+                    : ask(Commands.CREATE_PARTITIONS, new CreatePartitionsRequest())
+                        .compose(answered -> currentImage()))
+        .compose(current -> OldNodesShell.running(bus, current))
+        .compose(
+            old ->
+                old.isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        new StartException(
+                            "Node %s can't join: the nodes %s run a release before 0.5.0. %s"
+                                .formatted(
+                                    config.server().nodeId(),
+                                    String.join(", ", old),
+                                    Features.UPGRADE_REMEDY))));
+  }
+
+  private Future<ClusterImage> currentImage() {
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
   }
 
   /**
@@ -219,7 +252,7 @@ final class NodeRegistration {
       return;
     }
     // An announced image can be older than the registration; the current image can't.
-    bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+    currentImage()
         .compose(current -> needsRegistration(last.id(), current))
         .onSuccess(
             needed -> {

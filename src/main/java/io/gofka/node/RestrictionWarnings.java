@@ -3,7 +3,6 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerLogKeys.CORDONED_LOG_DIRS;
 
 import io.gofka.common.ShellCommand;
-import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -14,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says when the active controller may not follow the rules for topics or the cordon in a node's
- * file, and when the hold of a recovery or a cordon from before the start is still in force.
+ * Says when the rules for topics in a node's file have no effect, and when the hold of a recovery
+ * or a cordon from before the start is still in force.
  */
 final class RestrictionWarnings {
   private RestrictionWarnings() {}
@@ -32,26 +31,11 @@ final class RestrictionWarnings {
           "Retention, compaction and mirrors are on hold after a recovery. Check the users, the ACLs and the settings of the topics, then run: gofka metadata end-hold");
     }
     image.numericId(nodeId).ifPresent(id -> storedCordon(id, image).ifPresent(warnings::add));
-    List<String> restrictions = new ArrayList<>(TopicPolicyKeys.setIn(own));
-    if (!isController && !restrictions.isEmpty()) {
+    List<String> rules = List.copyOf(TopicPolicyKeys.setIn(own));
+    if (!isController && !rules.isEmpty()) {
       warnings.add(
           "The settings %s have no effect on a node that is no controller. Set them in every controller's file, or with kafka-configs.sh for all brokers."
-              .formatted(restrictions));
-      restrictions.clear();
-    }
-    if (!own.get(CORDONED_LOG_DIRS).entries().isEmpty()) {
-      restrictions.add(CORDONED_LOG_DIRS.name());
-    }
-    if (restrictions.isEmpty()) {
-      return warnings;
-    }
-    // The image may still have this node's registration from before its upgrade.
-    List<String> earlier =
-        EarlierControllers.in(image).stream().filter(name -> !name.equals(nodeId)).toList();
-    if (!earlier.isEmpty()) {
-      warnings.add(
-          "The controllers %s have registered an earlier release, which ignores the settings %s. Upgrade these controllers."
-              .formatted(earlier, restrictions));
+              .formatted(rules));
     }
     return warnings;
   }

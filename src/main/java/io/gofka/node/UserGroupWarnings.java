@@ -1,7 +1,6 @@
 package io.gofka.node;
 
 import io.gofka.common.Principal;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.security.acl.AclIndex;
@@ -15,7 +14,6 @@ import java.util.TreeSet;
 final class UserGroupWarnings {
   private static final int MAX_NAMES = 20;
 
-  private final String nodeId;
   private final boolean hasClaim;
   private final long startedMs;
   private List<Object> lastInputs = List.of();
@@ -25,28 +23,20 @@ final class UserGroupWarnings {
    * @param hasClaim whether this node takes groups from bearer tokens
    * @param startedMs wall-clock time of this node's start
    */
-  UserGroupWarnings(String nodeId, boolean hasClaim, long startedMs) {
-    this.nodeId = nodeId;
+  UserGroupWarnings(boolean hasClaim, long startedMs) {
     this.hasClaim = hasClaim;
     this.startedMs = startedMs;
   }
 
   /** The warnings that are new with this metadata. */
   List<String> after(AclIndex acls, ClusterImage image) {
-    Set<String> earlier = new TreeSet<>(Features.nodesWithoutUserGroups(image));
-    earlier.remove(nodeId); // The image may have this node's registration from before its upgrade.
-    List<Object> inputs = List.of(acls, image.groupsByUser(), earlier);
+    List<Object> inputs = List.of(acls, image.groupsByUser());
     if (inputs.equals(lastInputs)) {
       return List.of();
     }
     lastInputs = inputs;
     List<String> denied = acls.deniedGroups();
     List<String> warnings = new ArrayList<>();
-    if (!denied.isEmpty() && !earlier.isEmpty()) {
-      warnings.add(
-          "The nodes %s run an earlier release, which ignores the ACLs that deny the user groups %s. Upgrade these nodes."
-              .formatted(earlier, first(new TreeSet<>(denied))));
-    }
     Set<String> empty = hasClaim ? Set.of() : EmptyGroups.among(denied, image.groupsByUser());
     if (!empty.isEmpty()) {
       warnings.add(

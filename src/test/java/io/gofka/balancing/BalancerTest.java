@@ -536,16 +536,6 @@ class BalancerTest {
   }
 
   @Test
-  void switchingOnKeepsEarlierReleasesOut() {
-    startBrokers(1);
-
-    set("enable", false);
-    assertFalse(cluster.image().featureLevels().containsKey("gofka.version"));
-    set("enable", true);
-    assertEquals((short) 3, cluster.image().featureLevels().get("gofka.version"));
-  }
-
-  @Test
   @InCi
   void batchIsSmallAmongFiftyThousandPartitions() {
     IntStream.rangeClosed(1, 30).forEach(id -> start(id, "r" + id % 3));

@@ -76,13 +76,14 @@ class MetadataWorkload implements Workload {
   }
 
   /**
-   * What brokers register. They have no logs to report here, like brokers of an earlier release.
+   * What brokers register. They have no logs to report here, so their range leaves out {@link
+   * BrokerRun#FIRST_GOFKA_VERSION}.
    */
   Map<String, VersionRange> features() {
     Map<String, VersionRange> features = new TreeMap<>(Features.supported());
     features.put(
         Features.GOFKA_VERSION,
-        new VersionRange((short) 0, (short) (BrokerRun.FIRST_GOFKA_VERSION - 1)));
+        new VersionRange(Features.REQUIRED_GOFKA_VERSION, Features.REQUIRED_GOFKA_VERSION));
     return features;
   }
 

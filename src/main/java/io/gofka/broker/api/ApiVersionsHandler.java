@@ -2,7 +2,6 @@ package io.gofka.broker.api;
 
 import io.gofka.broker.api.cluster.EndpointType;
 import io.gofka.broker.api.group.GroupApis;
-import io.gofka.broker.api.transaction.TransactionApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -63,9 +62,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     ApiVersionsResponse response = new ApiVersionsResponse();
     for (ApiKey key : registry.keys()) {
       boolean ofMetrics = key == ApiKey.GET_TELEMETRY_SUBSCRIPTIONS || key == ApiKey.PUSH_TELEMETRY;
-      if ((ofMetrics && !wantsMetrics)
-          || TransactionApis.isWithheld(key, broker.image().get())
-          || GroupApis.isWithheld(key, broker)) {
+      if ((ofMetrics && !wantsMetrics) || GroupApis.isWithheld(key, broker)) {
         continue;
       }
       response

@@ -1,7 +1,6 @@
 package io.gofka.coordinator.schema;
 
 import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
@@ -23,10 +22,7 @@ final class HighestIdShell {
     this.bus = bus;
   }
 
-  /**
-   * Before an id is written. A controller of release 0.2.0 doesn't know the command, which must not
-   * stop the registry.
-   */
+  /** Before an id is written. */
   Future<Void> raise(ClusterImage image, UUID topicId, int id) {
     if (id <= HighestSchemaId.in(image).id()) {
       return Future.succeededFuture();
@@ -40,21 +36,17 @@ final class HighestIdShell {
                 Principal.ANONYMOUS,
                 RegistryVerticle.MAX_EXCHANGE_MS))
         .recover(
-            cause -> {
-              if (!(cause instanceof ApiException refused)) {
-                return Future.failedFuture(cause);
-              }
-              return refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION
-                  ? Future.succeededFuture()
-                  : Future.failedFuture(
-                      new ApiException(
-                          refused.errorCode(),
-                          "the controller hasn't recorded the new id: " + refused.getMessage()));
-            });
+            cause ->
+                Future.failedFuture(
+                    cause instanceof ApiException refused
+                        ? new ApiException(
+                            refused.errorCode(),
+                            "the controller hasn't recorded the new id: " + refused.getMessage())
+                        : cause));
   }
 
   /**
-   * For the ids of a mirror, another registry or an older broker. After a failure, the next call
+   * For the ids of a mirror, another registry or an earlier release. After a failure, the next call
    * tries again.
    */
   void catchUp(ClusterImage image, int id) {

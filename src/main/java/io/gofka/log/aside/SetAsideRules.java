@@ -12,9 +12,9 @@ import java.util.Optional;
  * Decides whether records that a replica gives up may be the last copy of committed records. An
  * empty reason means that they may be deleted.
  *
- * <p>A high watermark proves records committed, but never uncommitted, because it lags. A
- * controller of release 0.3.0 doesn't mark unclean elections. So a replica outside the ISR keeps
- * even unsuspected records for a while.
+ * <p>A high watermark proves records committed, but never uncommitted, because it lags. Metadata
+ * from before release 0.4.0 doesn't mark unclean elections. So a replica outside the ISR keeps even
+ * unsuspected records for a while.
  */
 public final class SetAsideRules {
   private SetAsideRules() {}

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param requiredAcks 0, 1 or -1 (all in-sync replicas)
  * @param timeoutMs how long to wait for the in-sync replicas
  * @param clientId as the sender calls itself, for people; empty when it has no name
- * @param transaction empty when a client may send no transactional records
+ * @param transaction empty unless the request has a client's transactional records
  * @param contentChecks for the topics with schema validation; empty for records that a broker
  *     writes
  */

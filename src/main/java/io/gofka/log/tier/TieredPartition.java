@@ -72,7 +72,7 @@ public final class TieredPartition {
   /**
    * How the cluster shares the bucket with its copies and with other topics.
    *
-   * @param mark the cluster's latest; empty while a node may run release 0.2.0
+   * @param mark the cluster's latest; empty until this broker knows the first mark
    * @param whyUploadsWait see {@link Uploader#whyUploadsWait}
    * @param borrowedFolders of this partition, as the controllers know them
    */
@@ -328,9 +328,9 @@ public final class TieredPartition {
       return maybeLoad();
     }
     if (sharing.mark().isEmpty() && checks.highestGeneration() > pointer.generation() + 1) {
-      // Once the generations are level, a leader of release 0.2.0 would delete those objects.
+      // The copy can be reported only with a mark, and only until the generations are level.
       obstacle =
-          "The folder %s has uploads of a copy of this cluster, or from after the cold copy that it began from. Uploads wait until all nodes are upgraded."
+          "The folder %s has uploads of a copy of this cluster, or from after the cold copy that it began from. Uploads wait for the cluster's first mark."
               .formatted(folder);
       return maybeLoad();
     }

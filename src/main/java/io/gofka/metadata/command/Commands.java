@@ -135,10 +135,7 @@ public final class Commands {
   public static final Command<DeleteAclsRequest, DeleteAclsResponse> DELETE_ACLS =
       ofClients(ApiKey.DELETE_ACLS, 3);
 
-  /**
-   * Add users to user groups and remove them, all or none. INVALID_REQUEST, POLICY_VIOLATION;
-   * UNSUPPORTED_VERSION while a node runs a release without user groups.
-   */
+  /** Add users to user groups and remove them, all or none. INVALID_REQUEST, POLICY_VIOLATION. */
   public static final Command<AlterUserGroupsRequest, AlterUserGroupsResponse> ALTER_USER_GROUPS =
       ofClients(ApiKey.ALTER_USER_GROUPS, 0);
 
@@ -267,10 +264,7 @@ public final class Commands {
   public static final Command<FirstUsers, Void> FIRST_USERS =
       ofNodes(FIRST_OWN + 5, "FirstUsers", 0, () -> UserForms.FIRST_USERS, () -> null);
 
-  /**
-   * Store a new delegation token. POLICY_VIOLATION when there are too many, UNSUPPORTED_VERSION
-   * while a node runs a release without them.
-   */
+  /** Store a new delegation token. POLICY_VIOLATION when there are too many. */
   public static final Command<DelegationTokenImage, Void> CREATE_TOKEN =
       ofNodes(FIRST_OWN + 6, "CreateToken", 0, () -> UserForms.TOKEN, () -> null);
 
@@ -288,8 +282,7 @@ public final class Commands {
 
   /**
    * Create, change or remove a mirror. DUPLICATE_RESOURCE, RESOURCE_NOT_FOUND, INVALID_REQUEST,
-   * POLICY_VIOLATION, TOPIC_DELETION_DISABLED; UNSUPPORTED_VERSION while a node runs a release
-   * without mirrors.
+   * POLICY_VIOLATION, TOPIC_DELETION_DISABLED.
    */
   public static final Command<AlterMirrorRequest, AlterMirrorResponse> ALTER_MIRROR =
       ofClients(ApiKey.ALTER_MIRROR, 0);
@@ -335,8 +328,7 @@ public final class Commands {
           FIRST_OWN + 10, "RestoreTopic", 0, () -> Form.of(RestoreTopicCommand::read), () -> null);
 
   /**
-   * Issue the next mark for the bucket; the first raises gofka.version. UNSUPPORTED_VERSION while a
-   * node is too old for that, INVALID_CONFIG while the brokers have different buckets.
+   * Issue the next mark for the bucket. INVALID_CONFIG while the brokers have different buckets.
    */
   public static final Command<BeginRoundCommand, BeginRoundReply> BEGIN_ROUND =
       ofNodes(

@@ -9,6 +9,7 @@ import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.Reply;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.ProbeNode.Outcome;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -555,6 +556,11 @@ public final class BrokerLiveness {
               broker.id(),
               broker.epoch(),
               heartbeat.brokerEpoch()));
+    }
+    if (Features.isTooOld(broker.features()) && Features.hasRequiredLevel(image)) {
+      // It was unreachable when the level was raised. It registers again, and learns the remedy.
+      throw new ApiException(
+          ErrorCode.STALE_BROKER_EPOCH, "broker " + broker.id() + " runs a release before 0.5.0");
     }
     return broker;
   }

@@ -16,6 +16,8 @@ import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.controller.MetadataStateMachine.Prepared;
 import io.gofka.metadata.decision.BrokerDecisions;
+import io.gofka.metadata.decision.FeatureDecisions;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.decision.PartitionSweep;
 import io.gofka.metadata.decision.Steps;
@@ -141,6 +143,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
 
   private boolean loading;
   private boolean replaying = true;
+  private boolean mayRaiseLevel;
   private boolean leading;
   private long term;
   private String leaderNodeId = "";
@@ -389,12 +392,34 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
                 clusterNamed.tryFail(cause);
               }
             });
+    maybeRaiseLevel();
     putPartitionsInOrder(); // The previous controller may have failed during an update.
     brokers.onActive();
     departed.onActive();
     permits.onActive(log.nowMs());
     returns.onActive(log.nowMs());
     handover.onActive();
+  }
+
+  /**
+   * Lets this controller raise gofka.version to the required level, now or when it becomes active.
+   * To be called on its loop, once {@link OldNodesShell} has found no old node that the level would
+   * lock out.
+   */
+  public void allowRequiredLevel() {
+    mayRaiseLevel = true;
+    maybeRaiseLevel();
+  }
+
+  private void maybeRaiseLevel() {
+    if (!leading || !mayRaiseLevel || Features.hasRequiredLevel(machine.decided())) {
+      return;
+    }
+    try {
+      propose(FeatureDecisions.requiredLevel(machine.decided()));
+    } catch (ApiException refused) {
+      LOG.debug("The level of gofka.version is raised later", refused);
+    }
   }
 
   private void tellClusterId(String clusterId) {
@@ -614,6 +639,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     brokers.onTick();
     elections.onTick();
     watch.onTick();
+    maybeRaiseLevel();
     maybeReturnLeaders();
     maybeClearDepartedControllers();
     maybeHandOver();

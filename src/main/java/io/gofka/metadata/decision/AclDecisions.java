@@ -45,10 +45,7 @@ public final class AclDecisions {
       try {
         AclImage acl = AclImage.of(AclMessages.acl(wanted));
         if (!image.acls().containsKey(acl.id())) {
-          records.addAll(allowingHost(image, acl.acl()));
-          if (acl.acl().principal().isGroup()) {
-            records.addAll(allowingUserGroups(image));
-          }
+          checkHost(acl.acl());
           records.add(ToRecord.acl(acl));
         }
       } catch (ApiException invalid) {
@@ -65,11 +62,6 @@ public final class AclDecisions {
     checkHost(AclMessages.acl(wanted));
   }
 
-  private static List<MetadataRecord> allowingHost(ClusterImage image, Acl acl) {
-    checkHost(acl);
-    return Acl.isSubnet(acl.host()) ? allowingSubnets(image) : List.of();
-  }
-
   private static void checkHost(Acl acl) {
     if (acl.host().isEmpty()) {
       throw new ApiException(
@@ -82,18 +74,6 @@ public final class AclDecisions {
           "Invalid CIDR notation '%.100s': write a subnet as 10.0.0.0/8 or 2001:db8::/32"
               .formatted(acl.host()));
     }
-  }
-
-  /** Release 0.2.0 matches no subnet, so its brokers would ignore an ACL that denies. */
-  static List<MetadataRecord> allowingSubnets(ClusterImage image) {
-    return FeatureDecisions.allowing(
-        image, "subnets in ACLs", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4);
-  }
-
-  /** Release 0.2.0 knows no members of groups, so its brokers would ignore an ACL that denies. */
-  static List<MetadataRecord> allowingUserGroups(ClusterImage image) {
-    return FeatureDecisions.allowing(
-        image, "user groups", Features.FIRST_GOFKA_VERSION_WITH_USER_GROUPS);
   }
 
   private record Selection(AclFilter filter, DeleteAclsFilterResult result) {}

@@ -52,7 +52,6 @@ final class BalanceStep {
   Decision<Void> decide() {
     require(BalancingImage.acts(command.brokerId(), image), "another broker acts");
     require(command.previousStep() == stored.step(), "the last step is " + stored.step());
-    records.addAll(BalancingSettings.allowing(image));
     stored.moves().forEach(this::maybeElect);
     command.endings().forEach(this::end);
     if (!command.starts().isEmpty()) {

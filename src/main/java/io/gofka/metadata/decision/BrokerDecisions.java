@@ -129,12 +129,9 @@ public final class BrokerDecisions {
           ErrorCode.INVALID_REQUEST,
           "controller %s is a voter; remove it from the quorum first".formatted(id));
     }
-    List<MetadataRecord> records =
-        new ArrayList<>(
-            FeatureDecisions.allowing(
-                image, "UnregisterController", Features.FIRST_GOFKA_VERSION_WITH_KAFKA_4_4));
-    records.add(new ControllerRemovalRecord().controllerId(id));
-    return new Decision<>(records, new UnregisterControllerResponse().errorMessage(null));
+    return new Decision<>(
+        List.of(new ControllerRemovalRecord().controllerId(id)),
+        new UnregisterControllerResponse().errorMessage(null));
   }
 
   /** No records when the broker has registered again since, or is already in that state. */

@@ -11,7 +11,6 @@ import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.BrokerImage;
-import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
@@ -45,7 +44,6 @@ public final class BrokerRegistration implements Steps<Registration> {
   private final RegisterBroker command;
   private final TopicRules topicRules;
   private Optional<PartitionSweep> sweep = Optional.empty();
-  private boolean staysInSyncWithLostEpochs;
 
   public BrokerRegistration(RegisterBroker command, TopicRules topicRules) {
     this.command = command;
@@ -152,24 +150,7 @@ public final class BrokerRegistration implements Steps<Registration> {
         known != null
             && !command.logDirs().containsAll(known.logDirs())
             && (Collections.disjoint(command.logDirs(), known.logDirs()) || isOnHold(image));
-    Wish unclean = afterUncleanRestart(id, hasLostLogs, known == null);
-    boolean hasEarlierNodes =
-        !FeatureDecisions.nodesBelow(image, BrokerRun.FIRST_GOFKA_VERSION).isEmpty();
-    return hasEarlierNodes ? notingLostEpochs(unclean, id) : unclean;
-  }
-
-  /**
-   * Release 0.3.0 infers lost epochs only from an unclean election, which a last ISR member doesn't
-   * need.
-   */
-  private Wish notingLostEpochs(Wish wish, int id) {
-    return (topic, partition, rules) -> {
-      var next = wish.next(topic, partition, rules);
-      staysInSyncWithLostEpochs |=
-          topic.name().equals(TopicImage.TRANSACTION_STATE)
-              && next.orElse(topic.partitions().get(partition)).isr().contains(id);
-      return next;
-    };
+    return afterUncleanRestart(id, hasLostLogs, known == null);
   }
 
   private static Wish afterUncleanRestart(int id, boolean hasLostLogs, boolean wasUnregistered) {
@@ -201,9 +182,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (!image.nodeIds().containsKey(command.nodeId())) {
       records.add(new NodeIdRecord().nodeId(command.nodeId()).numericId(id));
     }
-    if (staysInSyncWithLostEpochs
-        || (command.isStartOfSingleNode()
-            && image.topic(TopicImage.TRANSACTION_STATE).isPresent())) {
+    if (command.isStartOfSingleNode() && image.topic(TopicImage.TRANSACTION_STATE).isPresent()) {
       records.add(ToRecord.lostEpochs(image.nextProducerId() + ProducerIdBlock.SIZE));
     }
     records.add(

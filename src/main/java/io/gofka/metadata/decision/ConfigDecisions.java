@@ -14,7 +14,6 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.GroupConfigs;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AlterConfigsRequest;
@@ -200,42 +199,15 @@ public final class ConfigDecisions {
     if (resource.type() == ConfigResource.Type.TOPIC) {
       UUID id = image.topicsByName().get(resource.name()).id();
       records.addAll(tiers.following(image, id, resource.name(), TopicConfig.of(holds, after)));
-      records.addAll(ValidationSettings.following(image, resource.name(), after));
+      ValidationSettings.check(resource.name(), after);
     } else if (resource.type() == ConfigResource.Type.BROKER) {
       TierSettings.checkDefaults(image, holds, resource, after);
-      records.addAll(TopicPolicy.following(image, resource, after));
+      TopicPolicy.checkScope(image, resource, after);
       TopicPolicy.checkDefaults(image, holds, resource, after);
-      records.addAll(Cordons.following(image, resource, after));
-      records.addAll(BalancingSettings.following(image, resource, after));
-    } else if (resource.type() == ConfigResource.Type.GROUP) {
-      checkBackoff(image, before, after);
-      records.addAll(followingKeyOrder(image, after));
+      Cordons.check(image, resource, after);
+      BalancingSettings.check(image, resource, after);
     }
-    records.addAll(RecordLimit.following(image, resource, after));
-    // Last, because the other settings raise gofka.version to a lower level.
-    records.addAll(TopicProtection.following(image, resource, after));
     return records;
-  }
-
-  /**
-   * An older leader would ignore the backoff. The level stays, so the cluster can still go back.
-   */
-  private static void checkBackoff(
-      ClusterImage image, Map<String, String> before, Map<String, String> after) {
-    String name = GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MS.name();
-    if (firstChanged(before, after, name::equals).isPresent()) {
-      FeatureDecisions.requireOnAllNodes(
-          image, name, Features.FIRST_GOFKA_VERSION_WITH_SHARE_BACKOFF);
-    }
-  }
-
-  /** An older leader would deliver records out of order, so older nodes must stay out. */
-  private static List<MetadataRecord> followingKeyOrder(
-      ClusterImage image, Map<String, String> after) {
-    String name = GroupConfigs.GOFKA_SHARE_KEY_ORDER.name();
-    return Boolean.parseBoolean(after.getOrDefault(name, "").trim())
-        ? FeatureDecisions.allowing(image, name, Features.FIRST_GOFKA_VERSION_WITH_KEY_ORDER)
-        : List.of();
   }
 
   /** Not part of {@link #decide}, because a mirrored topic follows its source. */

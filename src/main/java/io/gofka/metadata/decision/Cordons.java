@@ -11,7 +11,6 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.CordonedDirs;
 import io.gofka.protocol.message.MetadataRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,39 +54,27 @@ final class Cordons {
     }
   }
 
-  /**
-   * The records that cordon a broker as it is removed. Empty if the broker has a cordon, or if a
-   * node runs a release that would ignore the cordon.
-   */
+  /** The records that cordon a broker as it is removed. Empty if the broker has a cordon. */
   static List<MetadataRecord> forRemoval(ClusterImage image, BrokerImage broker) {
-    short version = Features.FIRST_GOFKA_VERSION_WITH_CORDONS;
-    if (BrokerDirectories.areCordoned(image, broker)
-        || !FeatureDecisions.nodesBelow(image, version).isEmpty()) {
+    if (BrokerDirectories.areCordoned(image, broker)) {
       return List.of();
     }
-    String key = CORDONED_LOG_DIRS.name();
-    List<MetadataRecord> records = new ArrayList<>(FeatureDecisions.allowing(image, key, version));
-    records.add(
-        ToRecord.config(ConfigResource.broker(broker.id()), key, Optional.of(CordonedDirs.ALL)));
-    return records;
+    return List.of(
+        ToRecord.config(
+            ConfigResource.broker(broker.id()),
+            CORDONED_LOG_DIRS.name(),
+            Optional.of(CordonedDirs.ALL)));
   }
 
   /**
-   * The records to write with a broker's new settings: a cordon keeps out the releases that would
-   * ignore it.
-   *
-   * @throws ApiException INVALID_REQUEST for a directory that the broker doesn't have;
-   *     UNSUPPORTED_VERSION while a node runs such a release
+   * @param overrides the broker's new settings
+   * @throws ApiException INVALID_REQUEST for a directory that the broker doesn't have
    */
-  static List<MetadataRecord> following(
-      ClusterImage image, ConfigResource resource, Map<String, String> overrides) {
+  static void check(ClusterImage image, ConfigResource resource, Map<String, String> overrides) {
     String text = overrides.getOrDefault(CORDONED_LOG_DIRS.name(), "");
     if (text.isBlank() || text.equals(image.overrides(resource).get(CORDONED_LOG_DIRS.name()))) {
-      return List.of();
+      return;
     }
-    List<MetadataRecord> records =
-        FeatureDecisions.allowing(
-            image, CORDONED_LOG_DIRS.name(), Features.FIRST_GOFKA_VERSION_WITH_CORDONS);
     BrokerImage broker = image.brokers().get(Integer.valueOf(resource.name()));
     Optional<String> mistake =
         broker == null
@@ -96,6 +83,5 @@ final class Cordons {
     if (mistake.isPresent()) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, mistake.get());
     }
-    return records;
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
  *     replicas stay in the ISR even when they are fenced
  * @param minIsr the topic's min.insync.replicas
  * @param unclean whether the topic allows unclean leader elections
- * @param byLogs whether all nodes take part in elections by logs
+ * @param byLogs whether all brokers take part in elections by logs
  */
 record ElectionRules(
     IntPredicate active,

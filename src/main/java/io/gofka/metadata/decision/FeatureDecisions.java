@@ -25,29 +25,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Decisions about the finalized feature levels of the cluster. */
-final class FeatureDecisions {
+public final class FeatureDecisions {
   private final TopicRules topicRules;
 
   FeatureDecisions(TopicRules topicRules) {
     this.topicRules = topicRules;
   }
 
-  /** The levels of a new cluster: the highest that keep no node of release 0.2.0 out. */
+  /** The levels of a new cluster: the highest of each feature. */
   static List<MetadataRecord> firstLevels() {
     List<MetadataRecord> records = new ArrayList<>();
     Features.supported()
         .forEach(
-            (feature, range) -> {
-              if (!feature.equals(Features.GOFKA_VERSION)) {
-                records.add(
-                    new FeatureLevelRecord()
-                        .feature(feature)
-                        .level(Features.HIGHEST_FIRST_LEVELS.getOrDefault(feature, range.max())));
-              }
-            });
+            (feature, range) ->
+                records.add(new FeatureLevelRecord().feature(feature).level(range.max())));
     return records;
+  }
+
+  /** The records that raise gofka.version to the required level; none if it is there already. */
+  public static List<MetadataRecord> requiredLevel(ClusterImage image) {
+    return allowing(image, "gofka.version 5", Features.REQUIRED_GOFKA_VERSION);
   }
 
   /**
@@ -57,6 +57,12 @@ final class FeatureDecisions {
       ClusterImage image, String nodeId, Map<String, VersionRange> features) {
     if (features.isEmpty()) {
       return; // The node sent no features.
+    }
+    if (Features.isTooOld(features) && Features.hasRequiredLevel(image)) {
+      throw new ApiException(
+          ErrorCode.UNSUPPORTED_VERSION,
+          "node %s can't register: it runs a release before 0.5.0; start it with the release of the other nodes. %s"
+              .formatted(nodeId, Features.UPGRADE_REMEDY));
     }
     image
         .featureLevels()
@@ -99,33 +105,6 @@ final class FeatureDecisions {
     // Dependencies are checked between the new levels, independent of their order in the request.
     ClusterImage after = ImageUpdate.apply(image, image.metadataOffset(), records).image();
     checkDependencies(after);
-    short release =
-        updates.stream()
-            .filter(update -> update.feature().equals(Features.GOFKA_VERSION))
-            .map(Update::level)
-            .findAny()
-            .orElse(level(image, Features.GOFKA_VERSION));
-    if (level(image, Features.GOFKA_VERSION) >= Features.FIRST_GOFKA_VERSION_WITH_MIRRORS
-        && release < level(image, Features.GOFKA_VERSION)) {
-      throw refused(
-          Features.GOFKA_VERSION,
-          release,
-          "the cluster may have used features that earlier releases lack, such as mirrors or tiered storage, or schema validation; docs/upgrade.md lists them");
-    }
-    if (!image.delegationTokens().isEmpty() && release == 0) {
-      throw refused(
-          Features.GOFKA_VERSION,
-          (short) 0,
-          "the cluster has delegation tokens, which earlier releases can't read");
-    }
-    boolean admitsEarlierReleases =
-        seen.contains(Features.GOFKA_VERSION)
-            && image.topic(TopicImage.TRANSACTION_STATE).isEmpty();
-    if (Features.hasTransactions(image)
-        && !Features.hasTransactions(after)
-        && !admitsEarlierReleases) {
-      records.add(keepingTransactions(image));
-    }
     if (TopicRules.isElrEnabled(image) && !TopicRules.isElrEnabled(after)) {
       records.addAll(withoutElr(after));
     }
@@ -178,8 +157,8 @@ final class FeatureDecisions {
 
   private static void checkNode(
       String node, SortedMap<String, VersionRange> features, String feature, short level) {
-    if (features.isEmpty()) {
-      return; // The node sent no features: it runs the oldest release, or is in this process.
+    if (!holdsBackLevels(features)) {
+      return;
     }
     VersionRange range = features.get(feature);
     if (level > 0 && range == null) {
@@ -208,7 +187,7 @@ final class FeatureDecisions {
               "this is a downgrade from %d, which must be requested as a safe or an unsafe one",
               present));
     }
-    if (feature.equals(Features.KRAFT_VERSION)) {
+    if (feature.equals(Features.KRAFT_VERSION) || feature.equals(Features.GOFKA_VERSION)) {
       throw refused(feature, level, "this feature can't be downgraded");
     }
     if (feature.equals(Features.METADATA_VERSION)
@@ -218,87 +197,38 @@ final class FeatureDecisions {
   }
 
   /**
-   * While clients may use transactions, releases without them have to stay out. When
-   * transaction.version is lowered to 0, as Kafka allows, gofka.version does that in its place.
-   */
-  private static MetadataRecord keepingTransactions(ClusterImage image) {
-    if (level(image, Features.GOFKA_VERSION) > 0) {
-      throw refused(
-          Features.GOFKA_VERSION,
-          (short) 0,
-          "the cluster has used transactions, whose data earlier releases can't read");
-    }
-    return new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1);
-  }
-
-  /**
-   * The records that raise gofka.version to 1, to be written together with a kind of record that
-   * earlier releases can't read; none if it is raised already.
+   * The records that raise gofka.version; none if it is high enough. New state that 0.5.0 can't
+   * read, or would ignore, needs a level above 5: extend the range in {@link Features}, and write
+   * these records in the entry that first stores the state.
    *
-   * @throws ApiException UNSUPPORTED_VERSION while a node runs that release
+   * @param what names the new state in the refusal
+   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that lack the level
    */
-  static List<MetadataRecord> keepingEarlierReleasesOut(ClusterImage image) {
-    if (level(image, Features.GOFKA_VERSION) > 0) {
-      return List.of();
-    }
-    try {
-      check(image, new Update(Features.GOFKA_VERSION, (short) 1, UpgradeType.UPGRADE));
-    } catch (ApiException earlierRelease) {
-      throw new ApiException(
-          ErrorCode.UNSUPPORTED_VERSION, "upgrade all nodes first: " + earlierRelease.getMessage());
-    }
-    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1));
-  }
-
-  /**
-   * The records that raise gofka.version for the first mirror or tiered topic; none if it is raised
-   * already.
-   *
-   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
-   */
-  static List<MetadataRecord> allowing(ClusterImage image, String what) {
-    return allowing(image, what, Features.FIRST_GOFKA_VERSION_WITH_MIRRORS);
-  }
-
   static List<MetadataRecord> allowing(ClusterImage image, String what, short needed) {
     if (level(image, Features.GOFKA_VERSION) >= needed) {
       return List.of();
     }
-    requireOnAllNodes(image, what, needed);
-    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
-  }
-
-  /**
-   * @throws ApiException UNSUPPORTED_VERSION while a node keeps gofka.version below this level
-   */
-  static void requireOnAllNodes(ClusterImage image, String what, short needed) {
-    Set<String> tooOld = nodesBelow(image, needed);
-    if (!tooOld.isEmpty()) {
+    Predicate<Map<String, VersionRange>> lacksLevel =
+        features -> holdsBackLevels(features) && Features.lacks(features, needed);
+    Set<String> behind = new TreeSet<>();
+    image.brokers().values().stream()
+        .filter(node -> lacksLevel.test(node.features()))
+        .forEach(node -> behind.add(node.nodeId()));
+    image.controllers().values().stream()
+        .filter(node -> lacksLevel.test(node.features()))
+        .forEach(node -> behind.add(node.nodeId()));
+    if (!behind.isEmpty()) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_VERSION,
           "these nodes run a release without %s; upgrade or remove them first: %s"
-              .formatted(what, String.join(", ", tooOld)));
+              .formatted(what, String.join(", ", behind)));
     }
+    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
   }
 
-  /** The ids of the nodes that keep gofka.version below this level. */
-  static Set<String> nodesBelow(ClusterImage image, short needed) {
-    Set<String> tooOld = new TreeSet<>();
-    if (level(image, Features.GOFKA_VERSION) < needed) {
-      image.brokers().values().stream()
-          .filter(node -> lacks(node.features(), needed))
-          .forEach(node -> tooOld.add(node.nodeId()));
-      image.controllers().values().stream()
-          .filter(node -> lacks(node.features(), needed))
-          .forEach(node -> tooOld.add(node.nodeId()));
-    }
-    return tooOld;
-  }
-
-  /** As in {@link #checkNode}, a node that sent no features is no obstacle. */
-  private static boolean lacks(Map<String, VersionRange> features, short gofkaVersion) {
-    VersionRange range = features.get(Features.GOFKA_VERSION);
-    return !features.isEmpty() && (range == null || !range.contains(gofkaVersion));
+  /** A node that is too old can only return with another release, and so with other features. */
+  private static boolean holdsBackLevels(Map<String, VersionRange> features) {
+    return !features.isEmpty() && !Features.isTooOld(features);
   }
 
   private static void checkDependencies(ClusterImage image) {

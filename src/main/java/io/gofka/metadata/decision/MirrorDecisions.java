@@ -17,13 +17,11 @@ import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
-import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -54,7 +52,6 @@ public final class MirrorDecisions {
     MirrorAction action =
         MirrorAction.of(request.action())
             .orElseThrow(() -> invalid("unknown action " + request.action()));
-    List<MetadataRecord> levels = allowingLogin(image, request);
     List<MetadataRecord> records =
         switch (action) {
           case CREATE -> create(image, request);
@@ -66,34 +63,7 @@ public final class MirrorDecisions {
           }
           case REMOVE, REMOVE_WITH_TOPICS -> remove(image, request, action);
         };
-    if (levels.isEmpty()) {
-      return new Decision<>(records, new AlterMirrorResponse());
-    }
-    // The login's level is above the level of the first mirror.
-    List<MetadataRecord> all = new ArrayList<>(levels);
-    records.stream().filter(record -> !(record instanceof FeatureLevelRecord)).forEach(all::add);
-    return new Decision<>(all, new AlterMirrorResponse());
-  }
-
-  /**
-   * The records that raise gofka.version for the request's login, if release 0.2.0 lacks that
-   * login. Its brokers would copy nothing, or get tokens from any file or URL.
-   *
-   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
-   */
-  public static List<MetadataRecord> allowingLogin(ClusterImage image, AlterMirrorRequest request) {
-    Map<String, String> properties =
-        properties(Objects.requireNonNullElse(request.clientProperties(), List.of()));
-    boolean isNew =
-        properties
-                .getOrDefault("sasl.mechanism", "")
-                .strip()
-                .matches("(?i)OAUTHBEARER|AWS_MSK_IAM|GSSAPI")
-            || properties.getOrDefault("ssl.keystore.key", "").startsWith("${");
-    return isNew
-        ? FeatureDecisions.allowing(
-            image, "this login for mirrors", Features.FIRST_GOFKA_VERSION_WITH_SOURCE_LOGINS)
-        : List.of();
+    return new Decision<>(records, new AlterMirrorResponse());
   }
 
   static MirrorImage existing(ClusterImage image, String name) {
@@ -108,19 +78,6 @@ public final class MirrorDecisions {
   }
 
   /**
-   * The records that raise gofka.version for a restore; none for another request.
-   *
-   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
-   */
-  public static List<MetadataRecord> allowingRestore(
-      ClusterImage image, AlterMirrorRequest request) {
-    return request.action() == MirrorAction.CREATE_RESTORE.code()
-        ? FeatureDecisions.allowing(
-            image, "`gofka backup restore`", Features.FIRST_GOFKA_VERSION_WITH_RESTORES)
-        : List.of();
-  }
-
-  /**
    * The backup may be this cluster's own, with the ids of producers that still run. A new batch of
    * such a producer could pass for the repetition of a restored batch. So all ids that are given
    * from now on are higher, and the restored topics take only these ids.
@@ -132,7 +89,7 @@ public final class MirrorDecisions {
         || request.sourceClusterId() == null) {
       throw invalid("a restore needs the name of a point, and the id of the backup's cluster");
     }
-    List<MetadataRecord> records = new ArrayList<>(allowingRestore(image, request));
+    List<MetadataRecord> records = new ArrayList<>();
     long next = image.nextProducerId();
     records.add(
         ToRecord.lostEpochs(
@@ -191,8 +148,8 @@ public final class MirrorDecisions {
             false,
             MirrorImage.NO_THROTTLE,
             0);
-    List<MetadataRecord> records = new ArrayList<>(FeatureDecisions.allowing(image, "mirrors"));
-    records.addAll(ProducerIdBlocks.continuingAtHighId(image, random));
+    List<MetadataRecord> records =
+        new ArrayList<>(ProducerIdBlocks.continuingAtHighId(image, random));
     records.add(changed(image, defaults, request));
     return records;
   }

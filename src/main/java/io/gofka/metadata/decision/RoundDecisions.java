@@ -35,10 +35,7 @@ final class RoundDecisions {
 
   /** See {@link io.gofka.metadata.command.Commands#BEGIN_ROUND}. */
   static Decision<BeginRoundReply> begin(ClusterImage image, BeginRoundCommand command) {
-    List<MetadataRecord> records =
-        new ArrayList<>(
-            FeatureDecisions.allowing(
-                image, "marks in the bucket", Features.FIRST_GOFKA_VERSION_WITH_MARKS));
+    List<MetadataRecord> records = new ArrayList<>();
     checkLocation(image, command.location());
     long round = image.tiers().lineage().lastRound() + 1;
     records.add(new BucketMarkRecord().round(round).run(command.run()));

@@ -15,7 +15,6 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.TieredTopicRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +36,7 @@ final class TierSettings {
   /**
    * The records to write with a topic's new settings.
    *
-   * @throws ApiException INVALID_CONFIG; UNSUPPORTED_VERSION while a node runs an earlier release
+   * @throws ApiException INVALID_CONFIG
    */
   List<MetadataRecord> following(ClusterImage image, UUID id, String name, TopicConfig settings) {
     if (settings.tiered() == image.tiers().topics().containsKey(id)) {
@@ -61,8 +60,6 @@ final class TierSettings {
     if (TopicImage.isInternal(name) || name.equals(TopicImage.SCHEMAS)) {
       throw notTiered(name, "brokers load it from their disks");
     }
-    List<MetadataRecord> records =
-        new ArrayList<>(FeatureDecisions.allowing(image, "tiered storage"));
     BrokerBucket.whyNotShared(image)
         .ifPresent(
             why -> {
@@ -75,8 +72,7 @@ final class TierSettings {
       int random = (int) randomIds.get().getLeastSignificantBits();
       folder = TieredTopicImage.folderOf(image.clusterId(), name, random);
     } while (image.tiers().deletedFolders().containsKey(folder));
-    records.add(new TieredTopicRecord().topicId(id).folder(folder));
-    return records;
+    return List.of(new TieredTopicRecord().topicId(id).folder(folder));
   }
 
   private static ApiException notTiered(String name, String why) {

@@ -22,8 +22,7 @@ final class TokenDecisions {
 
   /** Stores a new token, and removes those that have expired. */
   static Decision<Void> create(ClusterImage image, DelegationTokenImage token) {
-    List<MetadataRecord> records =
-        new ArrayList<>(FeatureDecisions.keepingEarlierReleasesOut(image));
+    List<MetadataRecord> records = new ArrayList<>();
     int all = 0;
     int ofRequester = 0;
     for (DelegationTokenImage other : image.delegationTokens().values()) {

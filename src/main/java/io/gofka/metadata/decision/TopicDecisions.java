@@ -215,8 +215,7 @@ public final class TopicDecisions {
         (key, value) -> records.add(ToRecord.config(resource, key, Optional.of(value))));
     records.addAll(
         tiers.following(image, id, topic.name(), TopicConfig.of(config.under(image), overrides)));
-    records.addAll(ValidationSettings.following(image, topic.name(), overrides));
-    records.addAll(RecordLimit.following(image, resource, overrides));
+    ValidationSettings.check(topic.name(), overrides);
     return records;
   }
 

@@ -10,8 +10,6 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.config.TopicPolicyKeys;
-import io.gofka.protocol.message.MetadataRecord;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -142,27 +140,19 @@ final class TopicPolicy {
   }
 
   /**
-   * The records to write with new broker settings: rules keep out the releases that would ignore
-   * them.
-   *
-   * @throws ApiException INVALID_REQUEST for a single broker; UNSUPPORTED_VERSION while a node runs
-   *     such a release
+   * @param overrides the new settings of these brokers
+   * @throws ApiException INVALID_REQUEST if a rule changes for a single broker
    */
-  static List<MetadataRecord> following(
+  static void checkScope(
       ClusterImage image, ConfigResource brokers, Map<String, String> overrides) {
     Optional<String> rule =
         ConfigDecisions.firstChanged(
             image.overrides(brokers), overrides, TopicPolicyKeys::hasPrefix);
-    if (rule.isEmpty()) {
-      return List.of();
-    }
-    if (!brokers.equals(ConfigResource.ALL_BROKERS)) {
+    if (rule.isPresent() && !brokers.equals(ConfigResource.ALL_BROKERS)) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,
           rule.get() + " can't be set for a single broker; set it for all brokers");
     }
-    return FeatureDecisions.allowing(
-        image, "rules for topics", Features.FIRST_GOFKA_VERSION_WITH_TOPIC_POLICY);
   }
 
   private static boolean fallsBelow(Optional<Long> bound, Optional<Long> before, long after) {

@@ -21,7 +21,6 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
-import io.gofka.protocol.message.MetadataRecord;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -255,19 +254,5 @@ public final class TopicProtection {
 
   private Map<String, String> own(String topic) {
     return image.overrides(ConfigResource.topic(topic));
-  }
-
-  /**
-   * The records to write with new broker settings: the rule keeps out the releases that would
-   * ignore it.
-   *
-   * @throws ApiException UNSUPPORTED_VERSION while a node runs such a release
-   */
-  static List<MetadataRecord> following(
-      ClusterImage image, ConfigResource resource, Map<String, String> overrides) {
-    return resource.equals(ALL_BROKERS) && overrides.containsKey(PROTECTED_PATTERN.name())
-        ? FeatureDecisions.allowing(
-            image, "protected topics", Features.FIRST_GOFKA_VERSION_WITH_PROTECTION)
-        : List.of();
   }
 }

@@ -6,8 +6,6 @@ import static io.gofka.platform.config.BrokerClusterKeys.UNCLEAN_LEADER_ELECTION
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.metadata.image.BrokerImage;
-import io.gofka.metadata.image.BrokerRun;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerLogKeys;
@@ -48,9 +46,10 @@ public final class TopicRules {
   private boolean electsByLogs(ClusterImage image) {
     if (image != lastImage) {
       lastImage = image;
+      // A broker that is too old doesn't run, and reports its logs when it returns.
       byLogs =
-          image.brokers().values().stream().allMatch(BrokerImage::reportsLogs)
-              && FeatureDecisions.nodesBelow(image, BrokerRun.FIRST_GOFKA_VERSION).isEmpty();
+          image.brokers().values().stream()
+              .allMatch(broker -> broker.reportsLogs() || Features.isTooOld(broker.features()));
     }
     return byLogs;
   }

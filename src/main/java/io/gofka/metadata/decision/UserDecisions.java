@@ -73,8 +73,8 @@ final class UserDecisions {
                 .flatMap(it -> GofkaField.USER_REMOVAL.in(it.unknownTaggedFields()).stream())
                 .findFirst();
         if (removal.isPresent()) {
-          result.unknownTaggedFields(
-              GofkaField.IS_REMOVAL_COMPLETE.of(removals.remove(user, removal.get())));
+          removals.remove(user, removal.get());
+          result.unknownTaggedFields(GofkaField.IS_REMOVAL_COMPLETE.of(true));
         } else {
           records.addAll(changes);
         }

@@ -44,9 +44,6 @@ final class UserGroupUpdate {
       }
     }
     groupsByUser.forEach(UserGroupUpdate::checkCount);
-    if (!records.isEmpty()) {
-      records.addAll(0, AclDecisions.allowingUserGroups(image));
-    }
     return new Decision<>(records, new AlterUserGroupsResponse());
   }
 

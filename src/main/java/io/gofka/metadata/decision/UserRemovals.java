@@ -33,21 +33,15 @@ final class UserRemovals {
     this.image = image;
   }
 
-  /** Returns whether the removal is complete. */
-  boolean remove(String user, UserRemoval asked) {
+  void remove(String user, UserRemoval asked) {
     principals.add("User:" + user);
     for (ScramCredentialImage credential : ScramCredentialImage.of(image, user)) {
       records.add(
           new ScramCredentialRemovalRecord().user(user).mechanism(credential.key().mechanism()));
     }
-    if (!Features.keepsRemovals(image)) {
-      // Without its groups, a connection that stays open would escape the ACLs that deny them.
-      return false;
-    }
     if (asked == UserRemoval.LEAVE_GROUPS) {
       leaveGroups(user);
     }
-    return true;
   }
 
   private void leaveGroups(String user) {

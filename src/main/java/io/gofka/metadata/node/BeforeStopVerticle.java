@@ -11,7 +11,6 @@ import io.gofka.metadata.command.AskToStop.Kind;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
@@ -80,12 +79,6 @@ public final class BeforeStopVerticle extends BusVerticle {
     return leftMs > 0 ? forPermit.await(leftMs) : Future.succeededFuture(Answer.GO);
   }
 
-  private static ErrorCode code(Throwable cause) {
-    return cause instanceof ApiException refused
-        ? refused.errorCode()
-        : ErrorCode.UNKNOWN_SERVER_ERROR;
-  }
-
   /** The requests of one kind. Each has its own limit, so that those for advice crowd out none. */
   private final class Requests {
     private final Kind kind;
@@ -115,7 +108,7 @@ public final class BeforeStopVerticle extends BusVerticle {
       waiting.add(answer);
       long timer = vertx.setTimer(Math.max(1, maxWaitMs), over -> answer.tryComplete(last));
       if (first) {
-        wait = new StopWait(nodeId);
+        wait = new StopWait();
         ask(wait);
       }
       return answer
@@ -137,15 +130,8 @@ public final class BeforeStopVerticle extends BusVerticle {
                   Principal.ANONYMOUS,
                   ANSWER_MS))
           .map(current::onAnswer)
-          .recover(
-              cause ->
-                  bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
-                      .map(
-                          image ->
-                              current.onFailure(
-                                  code(cause), cause.getMessage(), image, askedMs, clock.nowMs())))
-          .onSuccess(answer -> onAnswer(current, answer))
-          .onFailure(cause -> LOG.debug("This node has stopped", cause));
+          .otherwise(cause -> current.onFailure(cause.getMessage(), askedMs, clock.nowMs()))
+          .onSuccess(answer -> onAnswer(current, answer));
     }
 
     private void onAnswer(StopWait current, Answer answer) {

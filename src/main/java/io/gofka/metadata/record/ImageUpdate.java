@@ -219,9 +219,7 @@ public final class ImageUpdate {
     }
   }
 
-  /**
-   * The topics of a request may each raise gofka.version, in any order; the highest level counts.
-   */
+  /** An entry may raise gofka.version several times, in any order; the highest level counts. */
   private void onFeatureLevel(FeatureLevelRecord set) {
     if (set.level() == 0) {
       featureLevels = featureLevels.minus(set.feature());

@@ -20,8 +20,9 @@
  *
  * <p><b>New state gets a record, behind a feature level.</b> The previous release can't read a log
  * with a new kind of record, and runs during a rolling upgrade. So add a level of {@code
- * gofka.version} to {@code Features}, and write the record only from that level on. The previous
- * release can read a known record with a new tagged field, but drops the field from its snapshots.
+ * gofka.version} to {@code Features}, and write the record only from that level on: see {@code
+ * FeatureDecisions.allowing}. The previous release can read a known record with a new tagged field,
+ * but drops the field from its snapshots.
  *
  * <p>Don't encode new state in strings. {@code BrokerFacts} does so in the names of features, and
  * {@code DeclarationNote} in the settings of topics that can't exist. They stay only because

@@ -403,7 +403,7 @@ public final class RecoveryPlanner {
     records.add(
         new FeatureLevelRecord()
             .feature(Features.GOFKA_VERSION)
-            .level(Features.FIRST_GOFKA_VERSION_WITH_RECOVERIES));
+            .level(Features.REQUIRED_GOFKA_VERSION));
     records.add(RecoverySetting.record(recovery));
     records.add(
         ToRecord.config(

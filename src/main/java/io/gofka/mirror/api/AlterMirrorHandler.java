@@ -6,7 +6,6 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.MirrorDecisions;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.vertx.core.Future;
@@ -25,9 +24,6 @@ final class AlterMirrorHandler implements ApiHandler<AlterMirrorRequest> {
   @Override
   public Future<Reply> handle(AlterMirrorRequest request, RequestContext context) {
     broker.requireOnCluster(context, Operation.ALTER);
-    // The active controller may run an earlier release, which doesn't check these.
-    var unused = MirrorDecisions.allowingLogin(broker.image().get(), request);
-    unused = MirrorDecisions.allowingRestore(broker.image().get(), request);
     Future<String> sourceId =
         request.source() != null && "".equals(request.sourceClusterId())
             ? broker.bus().request(MirrorAddresses.MIRROR_SOURCE_ID, request)

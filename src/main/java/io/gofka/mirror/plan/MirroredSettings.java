@@ -1,6 +1,5 @@
 package io.gofka.mirror.plan;
 
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
@@ -79,7 +78,7 @@ public record MirroredSettings(
       settings.omitted.add(TIERED + "=" + settings.overrides.remove(TIERED));
     }
     values.keySet().stream()
-        .filter(name -> !canFollow(name, image))
+        .filter(name -> ValidationKeys.has(name) && !canValidate(image))
         .forEach(name -> settings.omitted.add(name + "=" + settings.overrides.remove(name)));
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
@@ -88,22 +87,12 @@ public record MirroredSettings(
     return settings;
   }
 
-  /** A controller of release 0.2.0 refuses a topic with the settings that Kafka 4.4 added. */
-  private static boolean canFollow(String name, ClusterImage image) {
-    if (name.equals(TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES.name())
-        || name.startsWith("remote.copy.lag.")) {
-      return Features.hasRecordLimit(image);
-    }
-    return !ValidationKeys.has(name) || canValidate(image);
-  }
-
   /** Without the source's schemas, a promoted topic would refuse all its producers. */
   private static boolean canValidate(ClusterImage image) {
-    return Features.hasValidation(image)
-        && image
-            .topic(TopicImage.SCHEMAS)
-            .flatMap(it -> image.mirrors().topic(it.id()))
-            .isPresent();
+    return image
+        .topic(TopicImage.SCHEMAS)
+        .flatMap(it -> image.mirrors().topic(it.id()))
+        .isPresent();
   }
 
   /** Without a bucket, only remote.storage.enable is named among the omitted ones. */

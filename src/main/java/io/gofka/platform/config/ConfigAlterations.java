@@ -82,7 +82,7 @@ public final class ConfigAlterations {
    *
    * @throws ApiException INVALID_REQUEST
    */
-  public static void checkBrokerValues(ConfigResource brokers, Map<String, String> values) {
+  private static void checkBrokerValues(ConfigResource brokers, Map<String, String> values) {
     String mistakes =
         values.entrySet().stream()
             .flatMap(entry -> refusal(brokerSource(brokers), entry).stream())

@@ -12,8 +12,7 @@ import java.util.TreeSet;
 /**
  * A principal on its way to another part of the cluster, with the groups of its bearer token.
  *
- * <p>Without groups, the text is {@code User:alice}. With groups, it begins with a colon. Release
- * 0.2.0 refuses such a text, so its nodes never decide without the groups.
+ * <p>Without groups, the text is {@code User:alice}. With groups, it begins with a colon.
  */
 public final class PrincipalText {
   private static final String SEPARATOR = ":";

@@ -54,7 +54,7 @@ class ClusterAdminClientTest {
   }
 
   @Test
-  void featuresBeginAtTheHighestLevelsOfTheLatestReleaseAndCanBeChanged() throws Exception {
+  void featuresBeginAtTheHighestLevelsAndCanBeChanged() throws Exception {
     var features = get(NODE.admin().describeFeatures().featureMetadata());
     var supported = features.supportedFeatures();
     assertEquals(
@@ -68,16 +68,11 @@ class ClusterAdminClientTest {
             "share.version",
             "streams.version"),
         supported.keySet());
-    Map<String, Short> heldBack =
-        Map.of("metadata.version", (short) 30, "share.version", (short) 1);
     features
         .finalizedFeatures()
         .forEach(
             (name, level) ->
-                assertEquals(
-                    heldBack.getOrDefault(name, supported.get(name).maxVersion()),
-                    level.maxVersionLevel(),
-                    name));
+                assertEquals(supported.get(name).maxVersion(), level.maxVersionLevel(), name));
     assertTrue(features.finalizedFeaturesEpoch().orElseThrow() > 0);
 
     update(ELR, 0, UpgradeType.SAFE_DOWNGRADE, true);

@@ -340,7 +340,7 @@ class TieredPartitionTest {
   }
 
   @Test
-  void bucketThatIsAheadIsReportedBeforeUploadsGoOnOnceAllNodesAreUpgraded() {
+  void bucketThatIsAheadIsReportedBeforeUploadsGoOnWithTheFirstMark() {
     written(4);
     TierPointer backup = model.pointer;
     written(6);
@@ -348,7 +348,7 @@ class TieredPartitionTest {
     model.mark = Optional.empty();
     leader = model.elect(10);
     assertEquals("Load Check", kinds(leader.run()));
-    assertTrue(figures().problem().endsWith("Uploads wait until all nodes are upgraded."));
+    assertTrue(figures().problem().endsWith("Uploads wait for the cluster's first mark."));
     model.mark = Optional.of(new Mark(2, 2));
     assertEquals(new TierStep.Report(3, List.of()), leader.run().get(0));
     assertEquals(10, model.pointer.endOffset());

@@ -26,6 +26,7 @@ import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -75,6 +76,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -697,25 +699,62 @@ class ActiveControllerTest {
   }
 
   @Test
-  void removedControllerOfAnEarlierReleaseStopsHoldingBackFeaturesButAVoterDoesNot()
+  void removedControllerOfAnotherReleaseStopsHoldingBackFeaturesButAVoterDoesNot()
       throws Exception {
     log.lead("n1");
-    var earlier = new TreeMap<>(Features.supported());
-    earlier.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
+    var other = new TreeMap<>(Features.supported());
+    other.put("other.version", new VersionRange((short) 0, (short) 1));
     for (String nodeId : List.of("n1", "removed")) {
       ask(
           Commands.REGISTER_CONTROLLER,
           new RegisterController(
-              nodeId, OptionalInt.empty(), new UUID(1, 1), List.of(), Optional.empty(), earlier));
+              nodeId, OptionalInt.empty(), new UUID(1, 1), List.of(), Optional.empty(), other));
     }
-    assertEquals(Set.of("n1", "removed"), Features.nodesWithoutMarks(image()));
+    assertEquals(Set.of("n1", "removed"), controllersWithFeatures(image()));
     ClusterImage later =
         awaitImageWhileTimePasses(
             image -> {
               log.elapse(1_000);
-              return !Features.nodesWithoutMarks(image).contains("removed");
+              return !controllersWithFeatures(image).contains("removed");
             });
-    assertEquals(Set.of("n1"), Features.nodesWithoutMarks(later));
+    assertEquals(Set.of("n1"), controllersWithFeatures(later));
+  }
+
+  private static Set<String> controllersWithFeatures(ClusterImage image) {
+    return image.controllers().values().stream()
+        .filter(node -> !node.features().isEmpty())
+        .map(ControllerImage::nodeId)
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void oldBrokerIsServedUntilTheLevelIsRaisedAndThenGetsTheRemedy() throws Exception {
+    log.deliver(List.of(new ClusterRecord().clusterId("old")));
+    log.lead("n1");
+    RegisterBroker old = broker(2, 1, Images.featuresUpTo(4));
+    Registration registration = register(old);
+    heartbeat(registration, false);
+    assertFalse(Features.hasRequiredLevel(awaitImage(image -> image.isActive(2))));
+
+    log.atOnce(controller::allowRequiredLevel);
+    awaitImage(Features::hasRequiredLevel);
+
+    assertEquals(
+        ErrorCode.STALE_BROKER_EPOCH,
+        assertThrows(ApiException.class, () -> heartbeat(registration, false)).errorCode());
+    ApiException refused = assertThrows(ApiException.class, () -> register(old));
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
+    assertTrue(refused.getMessage().endsWith(Features.UPGRADE_REMEDY), refused.getMessage());
+  }
+
+  @Test
+  void controllerRaisesTheLevelWhenItBecomesActive() throws Exception {
+    log.deliver(List.of(new ClusterRecord().clusterId("old")));
+    log.atOnce(controller::allowRequiredLevel);
+
+    log.lead("n1");
+
+    awaitImage(Features::hasRequiredLevel);
   }
 
   @Test

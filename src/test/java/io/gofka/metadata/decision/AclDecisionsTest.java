@@ -20,7 +20,6 @@ import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -86,23 +85,20 @@ class AclDecisionsTest {
   }
 
   @Test
-  void subnetIsCheckedAndKeepsOutReleasesThatWouldIgnoreIt() {
+  void subnetIsChecked() {
     assertEquals(
         List.of(ErrorCode.INVALID_REQUEST, ErrorCode.INVALID_REQUEST, ErrorCode.NONE),
         create(
             read("a", LITERAL).host("10.0.0.0/33"),
             read("a", LITERAL).host(""),
             read("a", LITERAL)));
-    assertEquals(Map.of(), image.featureLevels());
 
     assertEquals(List.of(ErrorCode.NONE), create(read("a", LITERAL).host("10.0.0.0/8")));
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), image.featureLevels());
   }
 
   @Test
-  void aclForAUserGroupKeepsOutReleasesThatWouldIgnoreIt() {
+  void aclMayNameAUserGroup() {
     assertEquals(List.of(ErrorCode.NONE), create(read("a", LITERAL).principal("Group:shop")));
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), image.featureLevels());
   }
 
   @Test

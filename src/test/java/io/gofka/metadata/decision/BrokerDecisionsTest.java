@@ -7,7 +7,6 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
@@ -39,37 +38,27 @@ class BrokerDecisionsTest {
   }
 
   @Test
-  void controllerIsUnregisteredOnlyWithoutAVoteAndWhenAllNodesCanReadThat() {
+  void controllerIsUnregisteredOnlyWithoutAVote() {
     var controller =
         new ControllerImage(
             7, "n7", new UUID(7, 7), List.of(), Optional.empty(), Features.supported());
     ClusterImage image = Images.apply(Images.cluster(1), ToRecord.controller(controller));
-    ClusterImage mixed =
-        Images.apply(
-            image,
-            Images.broker(
-                2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2))));
     assertEquals(ErrorCode.INVALID_REQUEST, refusalToUnregister(image, "n7"));
-    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refusalToUnregister(mixed, "n1"));
 
     ClusterImage without =
         after(image, BrokerDecisions.unregisterController(image, 7, Set.of("n1")));
 
     assertEquals(ErrorCode.CONTROLLER_ID_NOT_REGISTERED, refusalToUnregister(without, "n1"));
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), without.featureLevels());
     assertEquals(7, without.nodeIds().get("n7"), "no other node may get its id");
   }
 
   @Test
-  void removedBrokerIsCordonedOnlyOnRequestAndWhenAllNodesKnowCordons() {
+  void removedBrokerIsCordonedOnlyOnRequest() {
     ClusterImage image = Images.cluster(1);
-    var earlier = Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
-    ClusterImage mixed = Images.apply(image, Images.broker(2, earlier));
 
     assertEquals(
         Map.of("cordoned.log.dirs", "*"), settingsAfterRemoval(image, Flag.ONLY_IF_SAFE.fields()));
     assertEquals(Map.of(), settingsAfterRemoval(image, List.of()));
-    assertEquals(Map.of(), settingsAfterRemoval(mixed, Flag.ONLY_IF_SAFE.fields()));
   }
 
   private static Map<String, String> settingsAfterRemoval(

@@ -28,7 +28,6 @@ import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +44,6 @@ class BrokerRegistrationTest {
 
   private ClusterImage image = cluster();
   private List<UUID> logDirs = List.of(new UUID(5, 1), new UUID(5, 2));
-  private Map<String, VersionRange> features = Map.of();
 
   private RegisterBroker command(
       String nodeId, OptionalInt id, int process, OptionalLong previousEpoch) {
@@ -58,7 +56,7 @@ class BrokerRegistrationTest {
         Optional.empty(),
         logDirs,
         previousEpoch,
-        features);
+        Map.of());
   }
 
   private RegisterBroker first(String nodeId, OptionalInt id) {
@@ -370,17 +368,6 @@ class BrokerRegistrationTest {
     sweep();
     assertEquals(3, partition("t").leader());
     assertEquals(0, image.firstSafeProducerId());
-  }
-
-  @Test
-  void earlierReleasesLearnOfLostEpochsWithoutAnUncleanElection() {
-    features = new HashMap<>(Features.supported());
-    features.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3));
-    threeBrokersWithTransactions(false);
-    for (int id = 1; id <= 3; id++) {
-      restart(id, false);
-    }
-    assertAllProducerIdsMayHaveLostEpochs();
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
@@ -76,33 +75,13 @@ class ConfigDecisionsTest {
   }
 
   @Test
-  void backoffThatWouldNotBeFollowedIsRefused() {
+  void backoffAboveItsMaximumIsRefused() {
     ConfigResource group = ConfigResource.group("g");
     Change backoff = change(group, set("gofka.share.retry.backoff.ms", "1000"));
-    var older = Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3));
-    ClusterImage mixed = Images.apply(CLUSTER, Images.broker(2, older));
-    assertEquals(
-        ErrorCode.UNSUPPORTED_VERSION,
-        decisions.alter(mixed, List.of(backoff), false).reply().get(0).error());
-    assertEquals(CLUSTER.featureLevels(), after(backoff).featureLevels());
+    assertEquals(ErrorCode.NONE, alter(backoff).reply().get(0).error());
 
     Change aboveMaximum = change(group, set("gofka.share.retry.backoff.ms", "900001"));
     assertEquals(ErrorCode.INVALID_CONFIG, alter(aboveMaximum).reply().get(0).error());
-  }
-
-  @Test
-  void keyOrderIsRefusedWithOlderNodesAndThenKeepsThemOut() {
-    ConfigResource group = ConfigResource.group("g");
-    Change order = change(group, set("gofka.share.key.order", "true"));
-    var older = Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 4));
-    ClusterImage mixed = Images.apply(CLUSTER, Images.broker(2, older));
-    assertEquals(
-        ErrorCode.UNSUPPORTED_VERSION,
-        decisions.alter(mixed, List.of(order), false).reply().get(0).error());
-    assertEquals((short) 5, after(order).featureLevels().get(Features.GOFKA_VERSION));
-    assertEquals(
-        CLUSTER.featureLevels(),
-        after(change(group, set("gofka.share.key.order", "false"))).featureLevels());
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.gofka.metadata.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,19 +8,22 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -57,13 +59,10 @@ class FeatureDecisionsTest {
   }
 
   @Test
-  void newClusterHasTheHighestLevelsThatTheLatestReleaseSupports() {
+  void newClusterHasTheHighestLevels() {
     ClusterImage image = cluster();
     var expected = new TreeMap<String, Short>();
     Features.supported().forEach((feature, range) -> expected.put(feature, range.max()));
-    expected.remove(Features.GOFKA_VERSION);
-    expected.put(Features.METADATA_VERSION, (short) 30);
-    expected.put(Features.SHARE_VERSION, (short) 1);
     assertEquals(expected, image.featureLevels());
     assertTrue(TopicRules.isElrEnabled(image));
   }
@@ -75,6 +74,7 @@ class FeatureDecisionsTest {
         Arguments.of(ELR, -1, UpgradeType.UPGRADE, "0 or more"),
         Arguments.of(ELR, 0, UpgradeType.UPGRADE, "downgrade"),
         Arguments.of(Features.KRAFT_VERSION, 0, UpgradeType.SAFE_DOWNGRADE, "be downgraded"),
+        Arguments.of(Features.GOFKA_VERSION, 4, UpgradeType.UNSAFE_DOWNGRADE, "be downgraded"),
         Arguments.of(Features.METADATA_VERSION, 25, UpgradeType.UNSAFE_DOWNGRADE, "unsafe"),
         Arguments.of(Features.METADATA_VERSION, 22, UpgradeType.SAFE_DOWNGRADE, "needs"));
   }
@@ -90,35 +90,47 @@ class FeatureDecisionsTest {
     assertTrue(refused.getMessage().contains(reason), refused.getMessage());
   }
 
-  private ClusterImage downgraded(ClusterImage image, String feature) {
-    var decision = update(image, false, update(feature, 0, UpgradeType.SAFE_DOWNGRADE));
-    return ImageUpdate.apply(image, image.metadataOffset() + 1, decision.records()).image();
+  @Test
+  void registrationOfAnOldBrokerHoldsBackNoLevel() {
+    ClusterImage image = Images.apply(Images.cluster(1), Images.broker(2, Images.featuresUpTo(1)));
+
+    assertEquals(List.of(level(5)), FeatureDecisions.requiredLevel(image));
+    assertEquals(List.of(level(6)), FeatureDecisions.allowing(image, "x", (short) 6));
+    var share = update(Features.SHARE_VERSION, 2, UpgradeType.UPGRADE);
+    assertEquals(1, update(image, false, share).records().size());
   }
 
   @Test
-  void newClusterLosesTransactionsOnlyWhenItAdmitsReleasesWithoutThem() {
-    assertTrue(Features.hasTransactions(cluster()));
-    ClusterImage olderProtocol = downgraded(cluster(), Features.TRANSACTION_VERSION);
-    assertTrue(Features.hasTransactions(olderProtocol));
-    assertFalse(Features.hasTransactions(downgraded(olderProtocol, Features.GOFKA_VERSION)));
-  }
+  void higherLevelWaitsForTheNodesThatLackIt() {
+    var controller =
+        new ControllerImage(
+            7, "n7", new UUID(7, 7), List.of(), Optional.empty(), Images.featuresUpTo(5));
+    ClusterImage mixed =
+        Images.apply(
+            cluster(),
+            Images.broker(1, Images.featuresUpTo(6)),
+            Images.broker(2, Images.featuresUpTo(5)),
+            ToRecord.controller(controller));
 
-  @Test
-  void clusterThatHasUsedTransactionsKeepsThemAndKeepsEarlierReleasesOut() {
-    var partition = new PartitionImage(List.of(1), List.of(1), 1, 0, 0);
-    var topic = new TopicImage(new UUID(1, 1), TopicImage.TRANSACTION_STATE, List.of(partition));
-    ClusterImage used = io.gofka.metadata.image.Images.with(ClusterImage.EMPTY, topic);
-    ClusterImage image =
-        downgraded(
-            ImageUpdate.apply(used, used.metadataOffset() + 1, FeatureDecisions.firstLevels())
-                .image(),
-            Features.TRANSACTION_VERSION);
-
-    assertFalse(image.featureLevels().containsKey(Features.TRANSACTION_VERSION));
-    assertTrue(Features.hasTransactions(image));
     ApiException refused =
-        assertThrows(ApiException.class, () -> downgraded(image, Features.GOFKA_VERSION));
-    assertTrue(refused.getMessage().contains("has used transactions"), refused.getMessage());
+        assertThrows(ApiException.class, () -> FeatureDecisions.allowing(mixed, "x", (short) 6));
+
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
+    assertEquals(
+        "these nodes run a release without x; upgrade or remove them first: n2, n7",
+        refused.getMessage());
+    assertEquals(List.of(), FeatureDecisions.allowing(mixed, "x", (short) 5));
+  }
+
+  @Test
+  void storedEntryWithSeveralLevelsOfGofkaVersionKeepsTheHighest() {
+    assertEquals(
+        Map.of(Features.GOFKA_VERSION, (short) 3),
+        Images.apply(ClusterImage.EMPTY, level(3), level(2)).featureLevels());
+  }
+
+  private static FeatureLevelRecord level(int gofkaVersion) {
+    return new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) gofkaVersion);
   }
 
   @Test

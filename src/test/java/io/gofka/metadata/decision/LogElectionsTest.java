@@ -3,14 +3,15 @@ package io.gofka.metadata.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.WaitReason;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ElectByLogsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
@@ -481,12 +482,17 @@ class LogElectionsTest extends ElectionFixture {
   }
 
   @Test
-  void besideAnEarlierReleaseTheLastLeaderIsElectedUnlessItsDiskIsNew() {
+  void registrationOfAnOldBrokerThatNeverReturnsDoesNotPreventElectionsByLogs() {
     cluster(1);
-    apply(
-        List.of(
-            Images.broker(
-                4, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3)))));
+    apply(List.of(Images.broker(4, Images.featuresUpTo(3))));
+
+    assertTrue(new TopicRules(new ClusterConfig(BrokerConfig.DEFAULTS)).of(image, "t").byLogs());
+  }
+
+  @Test
+  void besideABrokerThatReportsNoLogsTheLastLeaderIsElectedUnlessItsDiskIsNew() {
+    cluster(1);
+    apply(List.of(Images.broker(4, Map.of())));
     fence(2, 3);
     fence(1);
     start(Found.DOUBTFUL, 1);

@@ -12,29 +12,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.MirrorAction;
-import io.gofka.metadata.image.BrokerImage;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.TopicWriters;
-import io.gofka.metadata.image.VersionRange;
-import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
-import io.gofka.protocol.message.UpdateFeaturesRequest;
-import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class MirrorDecisionsTest {
   private static final List<AlterMirrorConfig> LOGIN =
@@ -50,90 +38,15 @@ class MirrorDecisionsTest {
   }
 
   @Test
-  void firstMirrorRaisesTheVersionAndMovesTheProducerIdsOnce() {
+  void firstMirrorMovesTheProducerIdsOnce() {
     controller.ask(newMirror("m"));
     long next = controller.image.nextProducerId();
     assertTrue(next >= ProducerIds.FIRST_HIGH_ID && next < 1L << 52);
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 2), controller.image.featureLevels());
     controller.ask(newMirror("second"));
     assertEquals(next, controller.image.nextProducerId());
     MirrorController other = new MirrorController(2);
     other.ask(newMirror("m"));
     assertTrue(Math.abs(other.image.nextProducerId() - next) > 1L << 32);
-  }
-
-  @Test
-  void allNodesOfAnEarlierReleaseAreNamed() {
-    var earlier =
-        new TreeMap<>(Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 1)));
-    UUID id = new UUID(3, 3);
-    controller.image =
-        Images.apply(
-            controller.image,
-            ToRecord.controller(
-                new ControllerImage(3, "n3", id, List.of(), Optional.empty(), earlier)),
-            ToRecord.controller(
-                new ControllerImage(
-                    4, "n4", id, List.of(), Optional.empty(), Features.supported())),
-            ToRecord.broker(
-                new BrokerImage(
-                    5,
-                    "n5",
-                    1,
-                    id,
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    true,
-                    false,
-                    List.of(),
-                    earlier)));
-    assertTrue(
-        controller.refused(ErrorCode.UNSUPPORTED_VERSION, newMirror("m")).endsWith(": n3, n5"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "sasl.mechanism, ' oauthbearer'",
-    "sasl.mechanism, AWS_MSK_IAM",
-    "sasl.mechanism, GSSAPI",
-    "ssl.keystore.key, ${env:KEY}"
-  })
-  void newerLoginKeepsTheSecondReleaseOut(String key, String value) {
-    var login =
-        List.of(new AlterMirrorConfig().key(key).value(Unpooled.copiedBuffer(value, UTF_8)));
-    ClusterImage upgraded = controller.image;
-    var second = new TreeMap<>(Features.supported());
-    second.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
-    var node = new ControllerImage(3, "n3", new UUID(3, 3), List.of(), Optional.empty(), second);
-    controller.image = Images.apply(upgraded, ToRecord.controller(node));
-    controller.ask(newMirror("m").clientProperties(LOGIN));
-    for (AlterMirrorRequest request : List.of(newMirror("other"), set())) {
-      String why =
-          controller.refused(ErrorCode.UNSUPPORTED_VERSION, request.clientProperties(login));
-      assertTrue(why.endsWith("first: n3"), why);
-    }
-
-    controller.image = upgraded;
-    controller.ask(newMirror("m").clientProperties(login));
-    assertEquals((short) 3, controller.image.featureLevels().get(Features.GOFKA_VERSION));
-  }
-
-  @Test
-  void versionStaysAfterTheLastMirrorIsRemoved() {
-    controller.ask(newMirror("m"));
-    controller.ask(request(MirrorAction.REMOVE, "m"));
-    var down =
-        new FeatureUpdateKey()
-            .feature(Features.GOFKA_VERSION)
-            .maxVersionLevel((short) 1)
-            .upgradeType((byte) 2);
-    assertTrue(
-        controller
-            .refused(
-                ErrorCode.INVALID_UPDATE_VERSION,
-                new UpdateFeaturesRequest().featureUpdates(List.of(down)))
-            .contains("mirrors"));
   }
 
   @Test

@@ -7,17 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.MirrorAction;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.TopicWriters;
-import io.gofka.metadata.image.VersionRange;
-import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterMirrorRequest;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The mirror without a source that {@code gofka backup restore} creates. */
@@ -45,21 +37,6 @@ class RestoreMirrorTest {
             .orElseThrow()
             .contains("restored from a backup"));
     assertEquals(Optional.empty(), TopicWriters.refusalOf(controller.image, partition, firstNew));
-  }
-
-  @Test
-  void nodeOfTheThirdReleaseIsNamedAndKeptOut() {
-    ClusterImage upgraded = controller.image;
-    var third = new TreeMap<>(Features.supported());
-    third.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3));
-    var node = new ControllerImage(3, "n3", new UUID(3, 3), List.of(), Optional.empty(), third);
-    controller.image = Images.apply(upgraded, ToRecord.controller(node));
-    assertTrue(
-        controller.refused(ErrorCode.UNSUPPORTED_VERSION, restore("m")).endsWith("first: n3"));
-
-    controller.image = upgraded;
-    var _ = controller.ask(restore("m"));
-    assertEquals((short) 4, controller.image.featureLevels().get(Features.GOFKA_VERSION));
   }
 
   @Test

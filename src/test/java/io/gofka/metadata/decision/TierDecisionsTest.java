@@ -41,7 +41,6 @@ import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.RestoreTopicCommand.RestoredConfig;
 import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
-import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateTiersCommand;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.message.UpdateTiersReply;
@@ -71,11 +70,10 @@ class TierDecisionsTest {
   }
 
   @Test
-  void enablingMakesANewFolderEachTimeAndRaisesTheVersionForGood() {
+  void enablingMakesANewFolderEachTime() {
     assertEquals(NONE, create("t", ON));
     String first = folder("t");
     assertTrue(first.matches("a-cluster/t-[0-9a-f]{8}"), first);
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 2), controller.image.featureLevels());
     assertEquals(NONE, set("t", ON, "local.retention.ms=5"));
     assertEquals(first, folder("t"));
 
@@ -93,13 +91,6 @@ class TierDecisionsTest {
     assertEquals(Set.of(first, second), tiers().deletedFolders().keySet());
     controller.ask(new UpdateTiersCommand().emptiedFolders(List.of(first, first, "unknown")));
     assertEquals(Set.of(second), tiers().deletedFolders().keySet());
-    var down =
-        new UpdateFeaturesRequest.FeatureUpdateKey()
-            .feature(Features.GOFKA_VERSION)
-            .maxVersionLevel((short) 1)
-            .upgradeType((byte) 2);
-    controller.refused(
-        INVALID_UPDATE_VERSION, new UpdateFeaturesRequest().featureUpdates(List.of(down)));
   }
 
   @ParameterizedTest
@@ -140,26 +131,13 @@ class TierDecisionsTest {
   }
 
   @Test
-  void brokersThatAreTooOldOrHaveNoOrAnotherBucketAreNamed() {
-    register(2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 1)));
-    assertEquals(ErrorCode.UNSUPPORTED_VERSION, create("t", ON));
-    assertTrue(message.endsWith(": n2"), message);
+  void brokersThatHaveNoOrAnotherBucketAreNamed() {
     register(2, Features.supported());
     assertEquals(INVALID_CONFIG, create("t", ON));
     assertTrue(message.endsWith(": n2"), message);
     register(2, BrokerFacts.withBucket(Features.supported(), "other"));
     assertEquals(INVALID_CONFIG, set("local", ON));
     assertTrue(message.endsWith("not archive (n1) and other (n2)"), message);
-    assertEquals(Map.of(), controller.image.featureLevels());
-  }
-
-  @Test
-  void releaseWithTiersButWithoutValidationIsNamed() {
-    register(2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
-    assertEquals(ErrorCode.UNSUPPORTED_VERSION, create("t", "gofka.key.schema.validation=id"));
-    assertEquals(
-        ErrorCode.UNSUPPORTED_VERSION, set("local", "confluent.value.schema.validation=true"));
-    assertTrue(message.endsWith(": n2"), message);
   }
 
   @Test

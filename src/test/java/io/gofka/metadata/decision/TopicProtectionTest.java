@@ -3,7 +3,6 @@ package io.gofka.metadata.decision;
 import static io.gofka.common.ErrorCode.INVALID_REGISTRATION;
 import static io.gofka.common.ErrorCode.NONE;
 import static io.gofka.common.ErrorCode.POLICY_VIOLATION;
-import static io.gofka.common.ErrorCode.UNSUPPORTED_VERSION;
 import static io.gofka.platform.config.ConfigResource.ALL_BROKERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,7 +15,6 @@ import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.MirrorImage;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
@@ -317,13 +315,8 @@ class TopicProtectionTest {
   }
 
   @Test
-  void ruleWaitsUntilNoNodeWouldIgnoreIt() {
-    apply(Images.broker(2, Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 3))));
-    assertEquals(UNSUPPORTED_VERSION, alter(ALL_BROKERS, RULE + "=local"));
-    apply(Images.broker(2, Features.supported()));
-    given(ALL_BROKERS, RULE + "=local gofka.balance.enable=true");
-    assertEquals((short) 4, controller.image.featureLevels().get(Features.GOFKA_VERSION));
-    assertEquals(1, BrokerConfigs.validate(Map.of(RULE, "local")).size(), "in a file");
+  void ruleIsRefusedInAFile() {
+    assertEquals(1, BrokerConfigs.validate(Map.of(RULE, "local")).size());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static io.gofka.common.ErrorCode.INVALID_REPLICA_ASSIGNMENT;
 import static io.gofka.common.ErrorCode.INVALID_REQUEST;
 import static io.gofka.common.ErrorCode.NONE;
 import static io.gofka.common.ErrorCode.POLICY_VIOLATION;
-import static io.gofka.common.ErrorCode.UNSUPPORTED_VERSION;
 import static io.gofka.platform.config.ConfigResource.ALL_BROKERS;
 import static io.gofka.support.Requests.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -171,9 +170,6 @@ class TopicRestrictionsTest {
     assertEquals(
         INVALID_REQUEST, set(ConfigResource.broker(1), "gofka.topic.policy.max.partitions", "1"));
     assertEquals(INVALID_REQUEST, set(ALL_BROKERS, "cordoned.log.dirs", "*"));
-    registerSecond(Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
-    assertEquals(UNSUPPORTED_VERSION, set(ALL_BROKERS, "gofka.topic.policy.max.partitions", "1"));
-    assertEquals(UNSUPPORTED_VERSION, set(ConfigResource.broker(1), "cordoned.log.dirs", "*"));
   }
 
   @Test

@@ -9,33 +9,23 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.FirstUsers;
-import io.gofka.metadata.command.UpgradeType;
-import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.EndedLogins;
 import io.gofka.metadata.image.ScramCredentialImage;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
-import io.gofka.metadata.record.ToRecord;
-import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.GofkaField.UserRemoval;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.gofka.protocol.message.TokenExpiryCommand;
-import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UserGroupRecord;
 import io.netty.buffer.Unpooled;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -182,45 +172,6 @@ class UserDecisionsTest {
     createToken("new", 100);
 
     assertEquals(Set.of("young", "new"), image.delegationTokens().keySet());
-  }
-
-  @Test
-  void tokensKeepTheReleaseBeforeOutOfTheCluster() {
-    createToken("t", 0);
-    var lower = new UpdateFeaturesRequest();
-    lower
-        .featureUpdates()
-        .add(
-            new UpdateFeaturesRequest.FeatureUpdateKey()
-                .feature(Features.GOFKA_VERSION)
-                .upgradeType(UpgradeType.SAFE_DOWNGRADE.code()));
-    var features = new FeatureDecisions(new TopicRules(new ClusterConfig(BrokerConfig.DEFAULTS)));
-
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 1), image.featureLevels());
-    assertEquals(ErrorCode.INVALID_UPDATE_VERSION, error(() -> features.update(image, lower)));
-  }
-
-  @Test
-  void noTokenIsStoredWhileANodeOfTheReleaseBeforeIsRegistered() {
-    SortedMap<String, VersionRange> earlier = new TreeMap<>(Features.supported());
-    earlier.remove(Features.GOFKA_VERSION);
-    var broker =
-        ToRecord.broker(
-            new BrokerImage(
-                1,
-                "n1",
-                1,
-                Uuids.ZERO,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                List.of(),
-                earlier));
-    apply(new Decision<>(List.of(broker), ""));
-
-    assertEquals(ErrorCode.UNSUPPORTED_VERSION, error(() -> createToken("t", 0)));
   }
 
   private void remove(String user, UserRemoval asked) {

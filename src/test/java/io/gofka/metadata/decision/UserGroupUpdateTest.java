@@ -36,11 +36,10 @@ class UserGroupUpdateTest {
   }
 
   @Test
-  void firstMemberKeepsEarlierReleasesOutAndRepetitionsWriteNothing() {
+  void membersComeAndGoAndRepetitionsWriteNothing() {
     assertEquals(List.of(), alter(add("shop", "ann").removed(true)));
 
     alter(add("shop", "bob"), add("shop", "ann"), add("eu", "ann"));
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), image.featureLevels());
     assertEquals(
         Map.of("eu", List.of("ann"), "shop", List.of("ann", "bob")), image.membersByGroup());
     assertEquals(List.of(), alter(add("shop", "bob")));

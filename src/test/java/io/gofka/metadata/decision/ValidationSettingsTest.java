@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.ApiException;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfigs;
-import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +33,6 @@ class ValidationSettingsTest {
   @Test
   void topicOfTheRegistryCannotValidate() {
     assertThrows(
-        ApiException.class,
-        () -> ValidationSettings.following(ClusterImage.EMPTY, "_schemas", Map.of(LEVEL, "id")));
-  }
-
-  @Test
-  void tieredTopicInTheSameRequestDoesNotLowerTheVersion() {
-    var records =
-        new ArrayList<>(ValidationSettings.following(ClusterImage.EMPTY, "t", Map.of(LEVEL, "id")));
-    records.addAll(FeatureDecisions.allowing(ClusterImage.EMPTY, "tiered storage"));
-    assertEquals(
-        Map.of(Features.GOFKA_VERSION, (short) 3),
-        ImageUpdate.apply(ClusterImage.EMPTY, 1, records).image().featureLevels());
+        ApiException.class, () -> ValidationSettings.check("_schemas", Map.of(LEVEL, "id")));
   }
 }

@@ -42,8 +42,6 @@ class BeforeStopVerticleTest {
   /** Number of questions that are answered with {@link #WAIT}. */
   private volatile int refusals;
 
-  private volatile boolean old;
-
   @BeforeEach
   void start() throws Exception {
     await(vertx.deployVerticle(new BeforeStopVerticle(bus, "gofka-1", clock)));
@@ -58,9 +56,6 @@ class BeforeStopVerticleTest {
   private Future<CommandResult<?>> answer(Object question) {
     assertEquals("gofka-1", ((AskToStop) question).nodeId());
     kinds.add(((AskToStop) question).kind());
-    if (old) {
-      return Future.failedFuture(new ApiException(ErrorCode.UNSUPPORTED_VERSION, "older"));
-    }
     Answer answer = asked.getAndIncrement() < refusals ? WAIT : Answer.GO;
     return Future.succeededFuture(new CommandResult<>(answer, 0));
   }
@@ -128,12 +123,6 @@ class BeforeStopVerticleTest {
                 CommandAddresses.BEFORE_STOP, new AskToStop.Await(Hang.NEVER_MS, Kind.PERMIT)));
     Await.until("the node asks again", () -> asked.get() >= 2);
     assertEquals(WAIT, ask(200));
-  }
-
-  @Test
-  void nodeDecidesByItselfWhenTheControllerIsOfAnEarlierRelease() throws Exception {
-    old = true;
-    assertEquals(Answer.GO, ask(Hang.NEVER_MS));
   }
 
   @Test

@@ -3,18 +3,16 @@ package io.gofka.metadata.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.AskToStop.Answer;
-import io.gofka.metadata.image.ClusterImage;
 import org.junit.jupiter.api.Test;
 
 class StopWaitTest {
   private static final long START_MS = 50_000;
 
-  private final StopWait wait = new StopWait("gofka-0");
+  private final StopWait wait = new StopWait();
 
   private Answer silence(long nowMs) {
-    return wait.onFailure(ErrorCode.NOT_CONTROLLER, "none", ClusterImage.EMPTY, nowMs, nowMs);
+    return wait.onFailure("none", nowMs, nowMs);
   }
 
   @Test

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** Images in few words. */
@@ -70,5 +72,11 @@ public final class Images {
                         .minLevel(range.min())
                         .maxLevel(range.max())));
     return broker;
+  }
+
+  /** What a node of another release registers, reduced to its highest level of gofka.version. */
+  public static SortedMap<String, VersionRange> featuresUpTo(int gofkaVersion) {
+    return new TreeMap<>(
+        Map.of(BrokerImage.GOFKA_VERSION, new VersionRange((short) 0, (short) gofkaVersion)));
   }
 }

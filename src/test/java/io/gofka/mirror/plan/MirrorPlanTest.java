@@ -13,7 +13,6 @@ import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -209,14 +207,9 @@ class MirrorPlanTest {
   }
 
   @Test
-  void recordLimitIsCopiedOnceAllNodesKnowIt() {
+  void recordLimitIsCopied() {
     String setting = "max.decompressed.message.bytes";
-    var earlier = new TreeMap<>(Features.supported());
-    earlier.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
-    both.apply(Images.broker(2, earlier));
     both.mirrored("t", 1, setting + "=1000");
-    assertTrue(both.plan().problems().get(0).message().contains(setting));
-    both.apply(Images.broker(2, Features.supported()));
     both.carryOut(both.plan());
     assertEquals("1000", both.overrides("t").get(setting));
   }

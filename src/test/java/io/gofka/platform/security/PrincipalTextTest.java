@@ -1,7 +1,6 @@
 package io.gofka.platform.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.Principal;
 import java.util.Set;
@@ -15,13 +14,5 @@ class PrincipalTextTest {
     Principal member = ANN.withTokenGroups(Set.of("a:b", "/ü %41+", "\n"));
 
     assertEquals(member, PrincipalText.read(PrincipalText.write(member)));
-  }
-
-  @Test
-  void earlierReleasesReadAUserWithoutGroupsAndRefuseAUserWithGroups() {
-    String member = PrincipalText.write(ANN.withTokenGroups(Set.of("a")));
-
-    assertEquals(ANN, Principal.parse(PrincipalText.write(ANN.withTokenGroups(Set.of()))));
-    assertThrows(IllegalArgumentException.class, () -> Principal.parse(member));
   }
 }

@@ -5,7 +5,6 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.message.AlterUserGroupsRequest;
 import io.vertx.core.Future;
@@ -21,7 +20,6 @@ final class AlterUserGroupsHandler implements ApiHandler<AlterUserGroupsRequest>
   @Override
   public Future<Reply> handle(AlterUserGroupsRequest request, RequestContext context) {
     AclApis.require(broker, context, Operation.ALTER);
-    EarlierControllers.checkUserGroups(broker.image().get());
     return AclApis.change(broker, context, Commands.ALTER_USER_GROUPS, request);
   }
 }

@@ -6,7 +6,6 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.CreateAclsRequest;
@@ -26,7 +25,6 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest> {
   @Override
   public Future<Reply> handle(CreateAclsRequest request, RequestContext context) {
     AclApis.require(node, context, Operation.ALTER);
-    EarlierControllers.check(node.image().get(), request);
     return AclApis.change(node, context, Commands.CREATE_ACLS, request);
   }
 

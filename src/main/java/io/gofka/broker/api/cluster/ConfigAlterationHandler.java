@@ -10,7 +10,6 @@ import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
 import io.gofka.metadata.command.CommandAddresses;
-import io.gofka.metadata.decision.EarlierControllers;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
@@ -154,7 +153,6 @@ abstract class ConfigAlterationHandler<Q extends ApiMessage> implements ApiHandl
     OwnConfigResource.require(
         broker, client, operation(one.configResource()), one.configResource());
     requireConcern(one.configResource(), one.typeCode);
-    EarlierControllers.check(broker.image().get(), wanted);
     return wanted;
   }
 

@@ -9,7 +9,6 @@ import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureTiers;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -64,8 +63,7 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
             .notShared(BrokerBucket.whyNotShared(image).orElse(""))
             .broker(image.broker(broker.brokerId()).map(BrokerImage::nodeId).orElse(""))
             .bucket(RemoteConfig.of(broker.config().get()).map(RemoteConfig::bucket).orElse(""))
-            .deleteDelayMs(
-                Features.nodesWithoutMarks(image).isEmpty() ? DeleteDelay.of(image).ms() : -1)
+            .deleteDelayMs(DeleteDelay.of(image).ms())
             .conflict(image.tiers().ownership().hasConflict())
             .lentFolders(image.tiers().ownership().lentFolders())
             .topics(List.copyOf(topics.values()));

@@ -12,7 +12,6 @@ import io.gofka.log.tier.restore.RestoreQuery;
 import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
@@ -77,13 +76,6 @@ public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest
   }
 
   private Future<Reply> restore(Plan plan, RequestContext context) {
-    var older = Features.nodesWithoutMarks(broker.image().get());
-    if (plan.lacksManifest() && !older.isEmpty()) {
-      throw new ApiException(
-          ErrorCode.POLICY_VIOLATION,
-          "Folder %s lacks a manifest, which release 0.2.0 can't make again. First upgrade these nodes: %s."
-              .formatted(plan.command().folder(), String.join(", ", older)));
-    }
     return broker
         .askController(Commands.RESTORE_TOPIC, plan.command(), Command.DEFAULT_TIMEOUT_MS, context)
         .compose(created -> borrow(plan))

@@ -21,7 +21,6 @@ import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.ContentCheck;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
@@ -152,7 +151,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
       }
     }
     Optional<Transaction> transaction =
-        isTransactional ? transaction(request, context, image) : Optional.empty();
+        isTransactional ? Optional.of(transaction(request, context)) : Optional.empty();
     var shards =
         new ShardRequests<PartitionAppend, AppendRecords, AppendResult>(
             broker,
@@ -221,18 +220,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
   }
 
-  private Optional<Transaction> transaction(
-      ProduceRequest request, RequestContext context, ClusterImage image) {
-    if (!Features.hasTransactions(image)) {
-      return Optional.empty();
-    }
+  private Transaction transaction(ProduceRequest request, RequestContext context) {
     Optional<Mode> verification =
         context.apiVersion() >= FIRST_VERSION_THAT_ADDS_PARTITIONS
             ? Optional.of(Mode.ADD)
             : Optional.of(Mode.VERIFY)
                 .filter(
                     mode -> broker.config().get().get(TRANSACTION_PARTITION_VERIFICATION_ENABLE));
-    return Optional.of(new Transaction(request.transactionalId(), verification));
+    return new Transaction(request.transactionalId(), verification);
   }
 
   private void requireTransactionalId(ProduceRequest request, RequestContext context) {

@@ -3,19 +3,14 @@ package io.gofka.broker.api.group;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.CoordinatorTopics;
-import io.gofka.broker.api.LogLimiter;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.cluster.ClientEndpoint;
-import io.gofka.broker.api.transaction.TransactionApis;
 import io.gofka.common.ApiException;
-import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.Loggers;
 import io.gofka.coordinator.runtime.CoordinatorPartitions;
 import io.gofka.coordinator.share.state.ShareKey;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -29,7 +24,6 @@ import io.gofka.protocol.message.FindCoordinatorResponse.Coordinator;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
 
 /**
  * FindCoordinator, key 10, versions 0 to 6: which broker coordinates a group, a transaction or a
@@ -43,7 +37,6 @@ import org.slf4j.Logger;
  * first answer waits for it: that saves the first client its back-off.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
-  private static final Logger LOG = Loggers.of(FindCoordinatorHandler.class);
   private static final short FIRST_WITH_SEVERAL_KEYS = 4;
   private static final short FIRST_WITH_SHARE_PARTITIONS = 6;
 
@@ -56,7 +49,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
   private final BrokerContext broker;
   private final CoordinatorTopics coordinatorTopics;
-  private final LogLimiter refusals = new LogLimiter(LOG);
 
   public FindCoordinatorHandler(BrokerContext broker) {
     this.broker = broker;
@@ -101,7 +93,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
   /** The internal topic of this type of coordinator; empty when the cluster has no such ones. */
   private Optional<String> topicOf(byte keyType) {
-    if (keyType == TRANSACTION && Features.hasTransactions(broker.image().get())) {
+    if (keyType == TRANSACTION) {
       return Optional.of(TopicImage.TRANSACTION_STATE);
     }
     if (keyType == SHARE && !GroupApis.isWithheld(ApiKey.READ_SHARE_GROUP_STATE, broker)) {
@@ -130,17 +122,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     };
   }
 
-  /** Logged, because some clients show only a timeout. */
-  private Coordinator refuseTransactions(String key, RequestContext context) {
-    refusals.info(
-        Clock.SYSTEM.nowMs(),
-        "Refused transactional producer {} at {}: {}",
-        ClientName.shown(context.clientId()),
-        context.connection().remote().getAddress().getHostAddress(),
-        TransactionApis.NOT_OFFERED);
-    return refused(key, ErrorCode.UNSUPPORTED_VERSION, TransactionApis.NOT_OFFERED);
-  }
-
   private Coordinator find(String key, byte keyType, RequestContext context) {
     if (keyType == SHARE && context.apiVersion() < FIRST_WITH_SHARE_PARTITIONS) {
       return refused(key, ErrorCode.INVALID_REQUEST, "a share partition needs version 6");
@@ -151,7 +132,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     Optional<String> topic = topicOf(keyType);
     if (topic.isEmpty()) {
       return switch (keyType) {
-        case TRANSACTION -> refuseTransactions(key, context);
         case SHARE ->
             refused(
                 key,

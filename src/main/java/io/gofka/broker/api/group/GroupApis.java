@@ -49,7 +49,7 @@ public final class GroupApis {
         ? Optional.empty()
         : Optional.of(
             type
-                + " groups are switched off; when all nodes run this release, run: "
+                + " groups are switched off; run: "
                 + ShellCommand.of("kafka-features.sh upgrade --feature %s=1", feature));
   }
 

@@ -2,19 +2,15 @@ package io.gofka.broker.api.transaction;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.LogLimiter;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
-import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.InitProducer;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.metadata.command.CommandAddresses;
-import io.gofka.metadata.decision.Features;
 import io.gofka.platform.config.BrokerGroupKeys;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -24,7 +20,6 @@ import io.gofka.protocol.message.InitProducerIdResponse;
 import io.vertx.core.Future;
 import java.util.Locale;
 import java.util.Optional;
-import org.slf4j.Logger;
 
 /**
  * InitProducerId, key 22, versions 0 to 5: the id and epoch of an idempotent or transactional
@@ -33,20 +28,14 @@ import org.slf4j.Logger;
  *
  * <p>A producer without a transactional id always gets a new id with epoch 0, as in Kafka: there is
  * no transaction that a higher epoch of its former id would have to end.
- *
- * <p>A cluster without transactions refuses a transactional id with
- * TRANSACTIONAL_ID_AUTHORIZATION_FAILED: the one answer which both the Java client and librdkafka
- * take for final, rather than trying again for ever.
  */
 public final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
-  private static final Logger LOG = Loggers.of(InitProducerIdHandler.class);
 
   private static final long NO_PRODUCER_ID = -1;
   private static final short NO_PRODUCER_EPOCH = -1;
   private static final int FIRST_WITH_FENCED = 4;
 
   private final BrokerContext broker;
-  private final LogLimiter refusals = new LogLimiter(LOG);
 
   public InitProducerIdHandler(BrokerContext broker) {
     this.broker = broker;
@@ -98,15 +87,6 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
         ClientName.shown(context.clientId())
             + " at "
             + context.connection().remote().getAddress().getHostAddress();
-    if (!Features.hasTransactions(broker.image().get())) {
-      refusals.info(
-          Clock.SYSTEM.nowMs(),
-          "Refused transactional producer {}: {}",
-          client,
-          TransactionApis.NOT_OFFERED);
-      throw new ApiException(
-          ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, TransactionApis.NOT_OFFERED);
-    }
     // As in Kafka, a broker that isn't the coordinator refuses the timeout too. An empty id goes
     // first.
     int timeoutMs = request.transactionTimeoutMs();

@@ -114,7 +114,7 @@ public final class EpochGroups<G extends EpochGroup<?, ?>> {
     return table.find(groupId).isPresent() || table.hasOffsets(groupId);
   }
 
-  /** Kafka's tools read the first sentence, and the client of Gofka 0.3.0 reads the second. */
+  /** Kafka's tools read the first sentence. */
   private ApiException notFound(String groupId) {
     // Offsets without a group count as a classic group.
     String actual = table.find(groupId).map(Group::type).orElse(GroupType.CLASSIC.toString());

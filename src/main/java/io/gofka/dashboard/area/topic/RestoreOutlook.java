@@ -2,7 +2,6 @@ package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TierPointer;
@@ -18,13 +17,10 @@ import java.util.Optional;
  * @param notUploaded the same; -1 while a leader's report is missing
  */
 public record RestoreOutlook(long delayMs, long uploaded, long notUploaded) {
-  /**
-   * Empty if the topic is not tiered, or while a node of release 0.2.0 may delete its objects at
-   * once.
-   */
+  /** Empty if the topic is not tiered. */
   static Optional<RestoreOutlook> of(ClusterImage image, TopicImage topic, LeaderReports reports) {
     Optional<TieredTopicImage> tiered = image.tiers().topic(topic.id());
-    if (tiered.isEmpty() || !Features.nodesWithoutMarks(image).isEmpty()) {
+    if (tiered.isEmpty()) {
       return Optional.empty();
     }
     long uploaded = 0;

@@ -1,7 +1,5 @@
 package io.gofka.log.shard.directory;
 
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.aside.SetAsideRules;
 import io.gofka.log.message.CopyBatches;
@@ -62,12 +60,6 @@ final class RemainingReplicas {
         LogAddresses.LOG_COPY_BATCHES.elsewhere(),
         new ToBroker<>(brokers.get(0), noBatches),
         copy -> next.accept(copy.source().isDamaged() ? soFar : Verdict.SUFFICIENT),
-        failure -> next.accept(isFromOldRelease(failure) ? Verdict.SUFFICIENT : Verdict.UNKNOWN));
-  }
-
-  /** A broker of release 0.3.0 stores no damaged offsets. */
-  private static boolean isFromOldRelease(Throwable failure) {
-    return failure instanceof ApiException refused
-        && refused.errorCode() == ErrorCode.UNSUPPORTED_VERSION;
+        failure -> next.accept(Verdict.UNKNOWN));
   }
 }

@@ -5,7 +5,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.WarningInterval;
 import io.gofka.log.message.ClaimBucket;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
@@ -14,7 +13,6 @@ import io.gofka.platform.bucket.BucketException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -103,9 +101,6 @@ public final class OwnerShell {
     } else {
       borrowing.problem = "";
     }
-    if (!Features.nodesWithoutMarks(image).isEmpty()) {
-      return;
-    }
     // A round that only fails to remove older marks adds a mark, so its retry waits, too.
     long dueAfterMs = marking.problem.isEmpty() ? (1 + rank) * intervalMs : intervalMs / 2;
     boolean isDue = !rounds.hasMarked() || rounds.idleMs() >= dueAfterMs;
@@ -147,15 +142,9 @@ public final class OwnerShell {
     return cause.toString();
   }
 
-  /**
-   * See {@link io.gofka.log.tier.Uploader#whyUploadsWait}. During an upgrade, there are no marks to
-   * wait for.
-   */
+  /** See {@link io.gofka.log.tier.Uploader#whyUploadsWait}. */
   public Optional<String> whyUploadsWait() {
-    boolean mayUpload =
-        rounds.hasMarked()
-            || (isRegistered() && !Features.nodesWithoutMarks(calls.image()).isEmpty());
-    return mayUpload ? Optional.empty() : Optional.of(marking.problem);
+    return rounds.hasMarked() ? Optional.empty() : Optional.of(marking.problem);
   }
 
   /** Why this broker deletes nothing, or what else fails; empty if all is well. */
@@ -163,12 +152,6 @@ public final class OwnerShell {
     ClusterImage image = calls.image();
     if (!image.tiers().usesBucket()) {
       return "";
-    }
-    Set<String> older = Features.nodesWithoutMarks(image);
-    if (!older.isEmpty()) {
-      return "Upgraded brokers delete nothing in the bucket until these nodes are upgraded or removed: "
-          + String.join(", ", older)
-          + ".";
     }
     return Stream.of(
             image.tiers().ownership().conflict().orElse(""),

@@ -24,13 +24,8 @@ import java.util.function.Predicate;
 
 /** What one topic's folder has, and the topic that a restore makes of it. */
 public final class FoundFolder {
-  /**
-   * The command for the controller, and what its user is told.
-   *
-   * @param lacksManifest whether a leader has to make a manifest again
-   */
-  public record Plan(
-      RestoreTopicCommand command, RestorableFolder described, boolean lacksManifest) {}
+  /** The command for the controller, and what its user is told. */
+  public record Plan(RestoreTopicCommand command, RestorableFolder described) {}
 
   private static final int MAX_NAMED = 20;
   private static final String EXPIRED =
@@ -314,6 +309,6 @@ public final class FoundFolder {
             .partitions(partitions.stream().map(FoundPartition::pointer).toList());
     settings.forEach(
         (key, value) -> command.configs().add(new RestoredConfig().key(key).value(value)));
-    return new Plan(command, described.topic(command.name()), lacksManifest());
+    return new Plan(command, described.topic(command.name()));
   }
 }

@@ -78,16 +78,7 @@ final class Roster {
   Optional<NodeStatus> member() {
     return others.values().stream()
         .filter(one -> one.standing() == Standing.FORMED || !one.clusterId().isEmpty())
-        .filter(one -> !withholdsVoters(one))
         .findFirst();
-  }
-
-  /**
-   * A node of release 0.2.0 names no voters for a moment after its start. If this directory is a
-   * voter and joined now, the quorum could lack its majority for good.
-   */
-  private boolean withholdsVoters(NodeStatus node) {
-    return hasFormedWithThisDirectory(node) && node.clusterId().isEmpty() && node.peers().isEmpty();
   }
 
   /** Whether a quorum exists, although no node that has formed it is there. */

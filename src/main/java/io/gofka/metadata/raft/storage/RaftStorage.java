@@ -73,7 +73,6 @@ public final class RaftStorage implements DurableState {
     // The last run may have been killed between a rename and its sync. The state that is read now,
     // and sent to other nodes, must survive a later power failure.
     disk.syncFolder(Disk.ROOT);
-    LocalizedNames.rename(disk);
     Optional<HardState> hard = VoteFile.read(disk);
     Optional<Snapshot> snapshot = SnapshotFiles.readLatest(disk);
     long snapshotIndex = snapshot.map(found -> found.meta().index()).orElse(-1L);

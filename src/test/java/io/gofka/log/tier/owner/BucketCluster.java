@@ -274,11 +274,16 @@ final class BucketCluster {
    * Uploads a piece unless the leader has to wait, and lets retention keep only the last pieces.
    */
   void upload(String topic, int keptPieces) {
+    int leader = image.topic(topic).orElseThrow().partitions().get(0).leader();
+    if (owner(leader).whyUploadsWait().isEmpty()) {
+      uploadAtOnce(topic, keptPieces);
+    }
+  }
+
+  /** Also before the first mark, as release 0.2.0 did. */
+  void uploadAtOnce(String topic, int keptPieces) {
     TopicImage it = image.topic(topic).orElseThrow();
     PartitionImage state = it.partitions().get(0);
-    if (owner(state.leader()).whyUploadsWait().isPresent()) {
-      return;
-    }
     String folder = folder(topic);
     if (hasUploads(folder) && !content(folder).manifest().folder().startsWith(folder)) {
       writeManifestAgain(topic); // As a leader does before its first upload to a new folder.

@@ -13,7 +13,8 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
-import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.metadata.recovery.RecoveryException;
 import io.gofka.platform.bucket.BucketException;
@@ -62,10 +63,9 @@ class OwnerShellTest {
   }
 
   @Test
-  void clusterWithoutTieredTopicsPutsNothingAndKeepsItsVersion() {
+  void clusterWithoutTieredTopicsPutsNothing() {
     passDelays(1);
     assertEquals(List.of(), bucket.keys());
-    assertEquals(Map.of(), original.image.featureLevels());
   }
 
   @Test
@@ -362,13 +362,17 @@ class OwnerShellTest {
   }
 
   @Test
-  void marksAndDeletionsBeginWithTheLastUpgradedNode() {
+  void marksAndDeletionsBeginAfterAnUpgradeAlsoIfAnOldBrokerNeverReturns() {
     fillBeforeTheUpgrade();
-    passDelays(3);
     assertEquals(9, bucket.keys().size());
-    original.register(2, "archive/", Features.supported());
+    int leader = original.image.topic("t").orElseThrow().partitions().getFirst().leader();
+    int absent = leader == 1 ? 2 : 1;
+    original.register(absent, "archive/", Images.featuresUpTo(2));
+    original.kill(absent);
+    var fencing = ToRecord.brokerChange(original.image.brokers().get(absent), true, false);
+    original.image = Images.apply(original.image, fencing);
+    original.restart(leader);
     passDelays(1);
-    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), original.image.featureLevels());
     assertEquals(0, bucket.deletedObjects);
     passDelays(0.3);
     assertEquals(original.needed(), bucket.uploads());
@@ -382,10 +386,11 @@ class OwnerShellTest {
     assertTrue(original.owner(1).whyUploadsWait().orElseThrow().contains("typo/ lacks"));
   }
 
+  /** Release 0.2.0 has uploaded without marks. */
   private void fillBeforeTheUpgrade() {
-    original.register(
-        2, "archive/", Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
-    fill();
+    original.stop();
+    original.create("t");
+    IntStream.range(0, 3).forEach(i -> original.uploadAtOnce("t", 10));
   }
 
   @Test
@@ -429,13 +434,12 @@ class OwnerShellTest {
   @ValueSource(booleans = {true, false})
   void recoveryFromAnExportBeforeTheFirstMarkDeletesNothingUntilAClaim(boolean hasMarkedSince) {
     if (!hasMarkedSince) {
-      original.register(
-          2, "archive/", Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
+      original.stop(); // Release 0.2.0 has put no marks.
     }
     original.create("t");
     ClusterImage export = original.image;
     passDelays(0.01);
-    IntStream.range(0, 3).forEach(i -> original.upload("t", 10));
+    IntStream.range(0, 3).forEach(i -> original.uploadAtOnce("t", 10));
     assertEquals(hasMarkedSince, original.image.tiers().ownership().lastMark().isPresent());
     original.stop();
 

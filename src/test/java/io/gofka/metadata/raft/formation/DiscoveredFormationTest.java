@@ -286,19 +286,6 @@ class DiscoveredFormationTest {
     assertEquals(formedWith.keySet(), form.voters().voters().keySet());
   }
 
-  /** A node of release 0.2.0 gives this answer for a moment after each start. */
-  @Test
-  void controllerThatIsCountedOnWaitsUntilTheVotersAreNamed() {
-    SortedMap<String, UUID> formedWith = new TreeMap<>(Map.of("a", DIRECTORY, "b", new UUID(2, 2)));
-    add(formed("b", formedWith, new TreeMap<>()));
-    run(1_000);
-    assertEquals(Optional.empty(), decision);
-
-    add(formed("b", formedWith));
-    run(5_000);
-    assertEquals(formedWith, ((Form) decision.orElseThrow()).directories());
-  }
-
   @Test
   void formerBrokerOfAClusterWaitsForItAndJoinsNoOther() {
     core = a(3, "first");

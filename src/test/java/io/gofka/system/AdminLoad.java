@@ -107,12 +107,6 @@ public final class AdminLoad implements AutoCloseable {
                 == 2);
   }
 
-  public int activeController() throws Exception {
-    try (Admin admin = KafkaClients.admin(bootstrap)) {
-      return KafkaClients.get(admin.describeMetadataQuorum().quorumInfo()).leaderId();
-    }
-  }
-
   /** Waits until a whole round has been done from now on. */
   public void awaitProgress() {
     int enough = rounds.get() + 2;

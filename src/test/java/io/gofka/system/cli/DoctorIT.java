@@ -6,11 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
-import io.gofka.support.InLongRuns;
-import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
@@ -67,24 +64,6 @@ class DoctorIT {
         assertTrue(names.contains("gofka-doctor/nodes/101/metrics.txt"), names.toString());
         assertFalse(names.contains("gofka-doctor/missing.txt"), names.toString());
       }
-    }
-  }
-
-  @InLongRuns
-  @Test
-  void nodeOfTheEarlierReleaseIsAMixedVersion() throws Exception {
-    try (Cluster cluster =
-        Cluster.separate(1, 2, BrokerSettings.ofCluster("doctor-mixed", "128m"))) {
-      for (int id : List.of(1, Cluster.FIRST_BROKER_ID)) {
-        ((GofkaProcess) cluster.node(id)).replaceJar(EarlierRelease.V0_2_0.jar());
-      }
-      cluster.start();
-      Broker earlier = cluster.node(Cluster.FIRST_BROKER_ID);
-      assertSays(
-          doctor(earlier.bootstrap()),
-          "WARNING Versions The releases differ",
-          "an earlier release on nodes 1, 101",
-          "not checked Access Node 1 can't be asked: it runs an earlier release.");
     }
   }
 }

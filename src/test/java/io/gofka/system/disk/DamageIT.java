@@ -202,13 +202,9 @@ class DamageIT {
   @InLongRuns
   @Test
   void brokerThatCannotScrubIsNamed() throws Exception {
-    try (var earlier = new GofkaProcess(BrokerSettings.named("scrub-earlier"));
-        var kafka = new ApacheKafkaProcess(BrokerSettings.named("scrub-kafka"))) {
-      earlier.replaceJar(EarlierRelease.V0_3_0.jar());
-      for (Broker broker : List.of(earlier, kafka)) {
-        broker.start();
-        assertHas("Apache Kafka and Gofka up to 0.3.0 neither scrub", gofka(broker, 1, "scrub"));
-      }
+    try (var kafka = new ApacheKafkaProcess(BrokerSettings.named("scrub-kafka"))) {
+      kafka.start();
+      assertHas("Apache Kafka neither scrubs", gofka(kafka, 1, "scrub"));
     }
   }
 }

@@ -243,31 +243,19 @@ class LastCopyIT {
 
   @Test
   void clusterWithABrokerOfTheLastReleaseElectsNoOutdatedOrEmptyReplica() throws Exception {
-    killAllWithOneNodeOf(EarlierRelease.LATEST, 101);
+    killAllWithOneNodeOfTheLastRelease(101);
   }
 
   @Test
   @InLongRuns
   void controllerOfTheLastReleaseElectsNoOutdatedOrEmptyReplica() throws Exception {
-    killAllWithOneNodeOf(EarlierRelease.LATEST, 1);
-  }
-
-  @Test
-  @InLongRuns
-  void clusterWithABrokerOfRelease030ElectsNoOutdatedOrEmptyReplica() throws Exception {
-    killAllWithOneNodeOf(EarlierRelease.V0_3_0, 101);
-  }
-
-  @Test
-  @InLongRuns
-  void controllerOfRelease030ElectsNoOutdatedOrEmptyReplica() throws Exception {
-    killAllWithOneNodeOf(EarlierRelease.V0_3_0, 1);
+    killAllWithOneNodeOfTheLastRelease(1);
   }
 
   /** With a single controller, the test chooses the release that elects. */
-  private void killAllWithOneNodeOf(EarlierRelease release, int released) throws Exception {
+  private void killAllWithOneNodeOfTheLastRelease(int released) throws Exception {
     try (Cluster cluster = Cluster.separate(1, 3, DURABLE)) {
-      ((GofkaProcess) cluster.node(released)).replaceJar(release.jar());
+      ((GofkaProcess) cluster.node(released)).replaceJar(EarlierRelease.LATEST.jar());
       startAndFill(cluster, List.of(101, 102, 103));
 
       killAllAndStartFirst(cluster, 101, outdated -> {});

@@ -23,8 +23,6 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.Cluster;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -215,19 +213,6 @@ class SourceLoginIT {
       awaitRecords(9);
       assertKeepsNoSecret("X-Amz");
       assertTrue(target.nodes().get(0).log().contains("DEBUG requestId"));
-    }
-  }
-
-  @Test
-  @InLongRuns
-  void brokerRefusesAwsIamWhileTheControllerRunsAnEarlierRelease() throws Exception {
-    try (Cluster mixed = Cluster.separate(1, 1, BrokerSettings.ofCluster("mirror-mixed", "256m"))) {
-      ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.V0_2_0.jar());
-      mixed.start();
-      target = new Side(mixed.node(Cluster.FIRST_BROKER_ID));
-      String address = "--source=127.0.0.1:" + Ports.free();
-      assertPrints(
-          1, "without this login for mirrors", "create", "x", address, CONFIG + file(iam("")));
     }
   }
 

@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
-import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.vertx.core.json.JsonObject;
@@ -89,18 +87,6 @@ class ElectWithoutIT {
     awaitBothInSync();
     assertHas("-stray", gofka(0, "set-aside"));
     assertServesTheElectedLog();
-  }
-
-  @Test
-  @InLongRuns
-  void controllerOfRelease030IsNamedInTheRefusal() throws Exception {
-    ((GofkaProcess) cluster.node(1)).replaceJar(EarlierRelease.V0_3_0.jar());
-    stopTheOnlyInSyncReplica();
-
-    awaitDoctor("orders-0. Remedy: Start broker 101.");
-    assertHas(
-        "after 0.3.0: the active controller, node gofka-1,",
-        gofka(1, "cluster elect-leaders --without 101 --yes"));
   }
 
   private void stopTheOnlyInSyncReplica() throws Exception {

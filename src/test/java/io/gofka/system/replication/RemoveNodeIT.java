@@ -14,7 +14,6 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.vertx.core.json.JsonObject;
@@ -259,24 +258,6 @@ class RemoveNodeIT {
     awaitCordon();
     gofka(0, "cluster remove 3 --yes");
     awaitMembers(List.of(1, 2), List.of(1, 2));
-  }
-
-  @Test
-  @InLongRuns
-  void brokerOfAClusterWithAnEarlierReleaseIsRemovedOnlyWhenItIsStopped() throws Exception {
-    Cluster mixed = Cluster.separate(1, 2, SETTINGS);
-    ((GofkaProcess) mixed.node(1)).replaceJar(EarlierRelease.V0_2_0.jar());
-    ((GofkaProcess) mixed.node(101)).replaceJar(EarlierRelease.V0_2_0.jar());
-    start(mixed);
-    createBulk(102);
-    assertHas("CANNOT_CORDON", gofka(1, "cluster remove 101 --yes --json"));
-    assertHas("CANNOT_CORDON", gofka(1, "cluster remove 102 --yes --json"));
-    gofka(0, "cluster balance --drain 102");
-    cluster.node(102).stop();
-    awaitPreview(102, "doesn't run");
-    assertHas("it may get replicas", gofka(0, "cluster remove 102 --yes"));
-    awaitMembers(List.of(101), List.of(1));
-    assertBulkIsWhole();
   }
 
   @Test

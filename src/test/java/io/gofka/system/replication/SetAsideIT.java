@@ -183,15 +183,9 @@ class SetAsideIT {
   @InLongRuns
   @Test
   void brokerThatCannotListItsFoldersIsNamed() throws Exception {
-    try (var earlier = new GofkaProcess(BrokerSettings.named("set-aside-earlier"));
-        var kafka = new ApacheKafkaProcess(BrokerSettings.named("set-aside-kafka"))) {
-      earlier.replaceJar(EarlierRelease.V0_3_0.jar());
-      for (Broker broker : List.of(earlier, kafka)) {
-        broker.start();
-        assertHas(
-            "Apache Kafka and Gofka up to 0.3.0 don't list them",
-            gofka(broker, 1, "set-aside").err());
-      }
+    try (var kafka = new ApacheKafkaProcess(BrokerSettings.named("set-aside-kafka"))) {
+      kafka.start();
+      assertHas("Apache Kafka doesn't list them", gofka(kafka, 1, "set-aside").err());
     }
   }
 }

@@ -12,7 +12,6 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.ReplicatedLoad;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -54,7 +53,7 @@ class RemovedUsersIT {
   private final List<Integer> ports = Stream.generate(Ports::free).limit(9).toList();
   private final Map<Integer, ForkedProcess> nodes = new HashMap<>();
   private final List<Admin> clients = new ArrayList<>();
-  private List<Integer> ids = List.of(1, 2, 3);
+  private final List<Integer> ids = List.of(1, 2, 3);
 
   @TempDir Path folder;
 
@@ -66,7 +65,7 @@ class RemovedUsersIT {
 
   @Test
   void removalsCloseConnectionsAndOutliveRestartsUnderLoad() throws Exception {
-    startAll(GofkaProcess.jar());
+    startAll();
     try (var load =
         new ReplicatedLoad(login("admin", "secret", false), "load", List.of("none", "lz4"))) {
       load.start();
@@ -113,57 +112,17 @@ class RemovedUsersIT {
         load.awaitInSync();
         nodes.get(id).kill();
         nodes.remove(id).close();
-        start(
-            id,
-            GofkaProcess.jar(),
-            id == 1 ? FILE.replace("  ann: &user", "  admin: &user") : FILE);
+        start(id, id == 1 ? FILE.replace("  ann: &user", "  admin: &user") : FILE);
         load.awaitProgress();
         assertEquals(tight, export());
       }
       awaitLog(3, "file-3.yaml:3: user ann is not applied, because it was removed or changed");
       load.awaitInSync();
-      restart(1, GofkaProcess.jar());
+      restart(1);
       assertEquals(tight, export(), "the file of broker 1 is rolled back");
       load.awaitProgress();
       assertEquals(List.of(), load.endAndCheck());
     }
-  }
-
-  @Test
-  void rollingUpgradeBringsNothingBack() throws Exception {
-    startAll(EarlierRelease.V0_3_0.jar());
-    assertTrue(gofka("users remove ann --yes").contains("may remain"));
-    String tight = tighten();
-    for (int id : ids) {
-      restart(id, GofkaProcess.jar());
-      awaitLog(id, "user ann is not applied");
-      assertEquals(tight, export());
-      if (id == 2) {
-        assertTrue(gofka("users remove bob --yes").contains("may remain"));
-        assertTrue(gofka("user-groups").contains("bob"), "an open connection keeps its groups");
-        tight = export();
-      }
-    }
-    restart(1, GofkaProcess.jar());
-    assertEquals(tight, export());
-  }
-
-  @Test
-  void upgradeOfASingleNodeBringsNothingBackAndCanBeUndone() throws Exception {
-    ids = List.of(1);
-    startAll(EarlierRelease.V0_3_0.jar());
-    Path withoutAnn = Files.writeString(folder.resolve("owns.yaml"), "owns: {users: [ann]}");
-    assertTrue(gofka("apply --delete --yes " + withoutAnn).contains("may remain"));
-    String tight = tighten();
-
-    restart(1, GofkaProcess.jar());
-    restart(1, GofkaProcess.jar());
-    assertEquals(tight, export());
-
-    gofka("users remove bob --yes");
-    gofka("users set admin --new-password-file " + folder.resolve("secret"));
-    restart(1, EarlierRelease.V0_3_0.jar());
-    assertTrue(gofka("users").contains("ann"), "the earlier release applies the whole file");
   }
 
   private String tighten() {
@@ -255,23 +214,23 @@ class RemovedUsersIT {
     return "http://127.0.0.1:" + ports.get(id + 5) + "/api/v1" + path;
   }
 
-  private void startAll(Path jar) throws IOException {
+  private void startAll() throws IOException {
     Files.writeString(folder.resolve("secret"), "secret");
     for (int id : ids) {
-      launch(id, jar, FILE);
+      launch(id, FILE);
     }
     ids.forEach(this::awaitApplied);
   }
 
-  private void restart(int id, Path jar) throws IOException {
+  private void restart(int id) throws IOException {
     nodes.get(id).terminate();
     nodes.get(id).await(LIMIT);
     nodes.remove(id).close();
-    start(id, jar, FILE);
+    start(id, FILE);
   }
 
-  private void start(int id, Path jar, String file) throws IOException {
-    launch(id, jar, file);
+  private void start(int id, String file) throws IOException {
+    launch(id, file);
     awaitApplied(id);
   }
 
@@ -286,7 +245,7 @@ class RemovedUsersIT {
     assertTrue(node.isAlive(), () -> node.out() + node.err());
   }
 
-  private void launch(int id, Path jar, String file) throws IOException {
+  private void launch(int id, String file) throws IOException {
     Files.writeString(
         folder.resolve("file-" + id + ".yaml"), file.replace("FOLDER", folder.toString()));
     String yaml =
@@ -302,13 +261,11 @@ class RemovedUsersIT {
           offsets.topic.num.partitions: 3
         """
             .formatted(folder, id, ports.get(id + 5), address(id));
-    if (ids.size() > 1) {
-      List<String> peers =
-          ids.stream().map(it -> "gofka-" + it + ": 127.0.0.1:" + ports.get(it + 2)).toList();
-      yaml +=
-          "server.port: %s\nserver.cluster.peers: {%s}\n"
-              .formatted(ports.get(id + 2), String.join(", ", peers));
-    }
+    List<String> peers =
+        ids.stream().map(it -> "gofka-" + it + ": 127.0.0.1:" + ports.get(it + 2)).toList();
+    yaml +=
+        "server.port: %s\nserver.cluster.peers: {%s}\n"
+            .formatted(ports.get(id + 2), String.join(", ", peers));
     Path config = Files.writeString(folder.resolve(id + ".yaml"), yaml);
     nodes.put(
         id,
@@ -318,7 +275,7 @@ class RemovedUsersIT {
                 List.of(
                     "-XX:TieredStopAtLevel=1",
                     "-jar",
-                    jar.toString(),
+                    GofkaProcess.jar().toString(),
                     "server",
                     "--config",
                     config.toString()))));

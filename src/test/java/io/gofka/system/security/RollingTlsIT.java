@@ -101,16 +101,7 @@ class RollingTlsIT {
 
   @Test
   void separateRolesTurnTlsOffBesideTheEarlierRelease() throws Exception {
-    turnTlsOffBeside(EarlierRelease.LATEST.jar());
-  }
-
-  /** That release can't work both with and without TLS. */
-  @Test
-  void separateRolesTurnTlsOffBesideRelease030() throws Exception {
-    turnTlsOffBeside(EarlierRelease.V0_3_0.jar());
-  }
-
-  private void turnTlsOffBeside(Path earlier) throws Exception {
+    Path earlier = EarlierRelease.LATEST.jar();
     use(required);
     try (var cluster = Cluster.separate(1, 3, SETTINGS, it -> new GofkaProcess(it, environment))) {
       cluster.nodes().forEach(node -> install(node, earlier));
@@ -135,11 +126,11 @@ class RollingTlsIT {
 
   @Test
   @Needs(Need.LINUX)
-  void boringSslReplicatesToAndFromRelease030() throws Exception {
+  void boringSslReplicatesToAndFromTheTlsOfTheJdk() throws Exception {
     use(required);
-    try (var cluster = Cluster.combined(3, SETTINGS, it -> new GofkaProcess(it, environment))) {
-      install(cluster.node(1), EarlierRelease.V0_3_0.jar());
+    try (var cluster = Cluster.combined(3, SETTINGS, this::withTlsOfTheJdkOnNode1)) {
       cluster.start();
+      assertFalse(cluster.node(1).log().contains("Replication encrypts with BoringSSL"));
       String log = cluster.node(2).log();
       assertTrue(log.contains("Replication encrypts with BoringSSL"), log);
       try (var load = new ReplicatedLoad(cluster.bootstrap(), "mixed", List.of("none"))) {
@@ -153,6 +144,12 @@ class RollingTlsIT {
         assertEquals(List.of(), load.history().surfaced());
       }
     }
+  }
+
+  private Broker withTlsOfTheJdkOnNode1(BrokerSettings settings) {
+    boolean isFirst = settings.place().orElseThrow().id() == 1;
+    return new GofkaProcess(
+        isFirst ? settings.with("ssl.provider", "SunJSSE") : settings, environment);
   }
 
   @Test

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
-import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -43,8 +41,8 @@ class UserGroupsIT {
 
   @Test
   void groupsDecideAtEveryNodeAndOutliveARestart() throws Exception {
-    start(1, GofkaProcess.jar());
-    start(2, GofkaProcess.jar());
+    start(1);
+    start(2);
     done(1, "admin", "topics create cards --replication-factor 1");
     done(1, "admin", "acls allow * read --topic cards");
     Await.until("ann sees the topic", () -> seesCards(2));
@@ -61,38 +59,11 @@ class UserGroupsIT {
 
     stop(2);
     stop(1);
-    start(1, GofkaProcess.jar());
-    start(2, GofkaProcess.jar());
+    start(1);
+    start(2);
     assertFalse(seesCards(2));
     kafkaAcls(2, DENY_GUESTS.replace("--add", "--remove --force"));
     assertTrue(seesCards(2));
-  }
-
-  @Test
-  @InLongRuns
-  void groupsWaitUntilNoNodeWouldIgnoreThem() throws Exception {
-    start(1, EarlierRelease.V0_2_0.jar());
-    start(2, GofkaProcess.jar());
-    done(1, "admin", "topics create cards --replication-factor 1");
-    String tooOld = "a release without user groups; upgrade or remove them first: gofka-1";
-    for (String command : List.of("acls deny Group:a all --topic a", "user-groups add a ann")) {
-      assertTrue(gofka(2, "admin", command, 1).contains(tooOld), command);
-    }
-    assertFalse(done(1, "admin", "export --only user-groups").contains("user-groups"));
-
-    done(1, "admin", "acls deny Group:guests all --topic cards");
-    awaitLog(2, "The nodes [gofka-1] run an earlier release, which ignores the ACLs that deny");
-
-    stop(1);
-    start(1, GofkaProcess.jar());
-    done(1, "admin", "acls allow * read --topic cards");
-    done(1, "admin", "user-groups add guests ann");
-    assertFalse(seesCards(1));
-
-    stop(2);
-    launch(2, EarlierRelease.V0_2_0.jar());
-    awaitLog(2, "is of an earlier release, which the cluster doesn't take any more");
-    assertFalse(nodes.get(2).out().contains(" is ready "));
   }
 
   private boolean seesCards(int node) throws IOException {
@@ -110,16 +81,12 @@ class UserGroupsIT {
   }
 
   private String done(int node, String user, String command) throws IOException {
-    return gofka(node, user, command, 0);
-  }
-
-  private String gofka(int node, String user, String command, int exitCode) throws IOException {
     Path password = Files.writeString(folder.resolve("password"), user + user);
     List<String> all = new ArrayList<>(List.of(command.split(" ", -1)));
     all.addAll(List.of("--bootstrap", address(node), "--user", user));
     all.addAll(List.of("--password-file", password.toString()));
     CommandLineCalls calls = new CommandLineCalls();
-    assertEquals(exitCode, calls.run(all), () -> calls.out + "\n" + calls.err);
+    assertEquals(0, calls.run(all), () -> calls.out + "\n" + calls.err);
     return calls.out.toString() + calls.err;
   }
 
@@ -146,8 +113,8 @@ class UserGroupsIT {
     return "127.0.0.1:" + kafkaPorts.get(node - 1);
   }
 
-  private void start(int id, Path jar) throws IOException {
-    launch(id, jar);
+  private void start(int id) throws IOException {
+    launch(id);
     awaitLog(id, " is ready ");
   }
 
@@ -162,7 +129,7 @@ class UserGroupsIT {
     Await.until(() -> node.out() + node.err(), () -> (node.out() + node.err()).contains(words));
   }
 
-  private void launch(int id, Path jar) throws IOException {
+  private void launch(int id) throws IOException {
     String yaml =
         """
         server:
@@ -192,7 +159,7 @@ class UserGroupsIT {
             "-XX:TieredStopAtLevel=1",
             "-Xlog:class+load:file=" + folder.resolve("loaded-" + id),
             "-jar",
-            jar.toString(),
+            GofkaProcess.jar().toString(),
             "server",
             "--config",
             file.toString());

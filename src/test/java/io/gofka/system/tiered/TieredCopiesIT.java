@@ -5,7 +5,6 @@ import static io.gofka.system.KafkaClients.valuesOf;
 import static io.gofka.system.TieredTopic.ONLY_IN_THE_BUCKET;
 import static io.gofka.system.tiered.TieredRestoreIT.assertPrints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.tier.format.MarkObject;
 import io.gofka.metadata.image.Mark;
@@ -16,29 +15,24 @@ import io.gofka.system.TieredTopic;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.Cluster;
-import io.gofka.system.process.EarlierRelease;
-import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Clusters from copied disks, a mistyped prefix and an upgrade, with SeaweedFS. */
+/** Clusters from copied disks and a mistyped prefix, with SeaweedFS. */
 class TieredCopiesIT {
-  private static final BrokerSettings OF_ANY_RELEASE =
-      BrokerSettings.named("copies").with("log.retention.check.interval.ms", "200");
   private static final BrokerSettings SETTINGS =
-      OF_ANY_RELEASE.with("gofka.remote.delete.delay.ms", "2000");
+      BrokerSettings.named("copies")
+          .with("log.retention.check.interval.ms", "200")
+          .with("gofka.remote.delete.delay.ms", "2000");
   private static final List<String> RECORDS = KafkaClients.values("original", 400);
 
   /** A delete delay has ten rounds. */
@@ -130,46 +124,6 @@ class TieredCopiesIT {
           List.of(),
           keys(bucket).filter(key -> key.startsWith("typo/") && !key.contains("/check-")).toList());
     }
-  }
-
-  @InLongRuns
-  @Test
-  void bothReleasesShareATieredTopicAndMarksBeginWithTheLastUpgrade() throws Exception {
-    Path before = EarlierRelease.V0_2_0.jar();
-    List<String> topics = List.of("a", "b", "c");
-    try (Cluster cluster = Cluster.combined(3, OF_ANY_RELEASE, server::node)) {
-      cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
-      cluster.start();
-      Broker first = cluster.node(1);
-      try (Admin admin = KafkaClients.admin(first.bootstrap())) {
-        for (int id = 1; id <= 3; id++) {
-          var onOneBroker = new NewTopic(topics.get(id - 1), Map.of(0, List.of(id)));
-          get(admin.createTopics(List.of(onOneBroker.configs(ONLY_IN_THE_BUCKET))).all());
-        }
-      }
-      upload(first, topics, RECORDS.subList(0, 100), 100);
-      restart(first, GofkaProcess.jar());
-      restart(cluster.node(2), GofkaProcess.jar());
-      upload(first, topics, RECORDS.subList(100, 200), 200);
-      awaitStatus(first, "delete nothing in the bucket until these nodes are upgraded");
-      restart(first, before);
-      upload(first, topics, RECORDS.subList(200, 300), 300);
-      assertEquals(RECORDS.subList(0, 300), read(first, "a", 300));
-      assertEquals(0, lastRound(bucket));
-
-      restart(first, GofkaProcess.jar());
-      restart(cluster.node(3), GofkaProcess.jar());
-      upload(first, topics, RECORDS.subList(300, 400), 400);
-      assertTrue(lastRound(bucket) > 0);
-      assertPrints(first, 0, "tiered claim", "There is nothing to claim");
-      topics.forEach(topic -> assertEquals(RECORDS, read(first, topic, 400), topic));
-    }
-  }
-
-  private static void restart(Broker node, Path jar) {
-    node.stop();
-    ((GofkaProcess) node).replaceJar(jar);
-    node.start();
   }
 
   private static void moveDisks(Broker from, Broker to) throws IOException {

@@ -4,7 +4,6 @@ import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.ShareQueue;
 import io.gofka.system.process.BrokerSettings;
@@ -65,33 +64,8 @@ class ReleasedDataIT {
   @ParameterizedTest(name = "killed: {0}")
   @ValueSource(booleans = {false, true})
   void opensWholeAndIsWrittenOn(boolean killed) throws Exception {
-    openDataOf(EarlierRelease.LATEST, killed);
-  }
-
-  @InLongRuns
-  @ParameterizedTest(name = "killed: {0}")
-  @ValueSource(booleans = {false, true})
-  void dataOfTheFirstReleaseOpensToo(boolean killed) throws Exception {
-    openDataOf(EarlierRelease.V0_1_0, killed);
-  }
-
-  @InLongRuns
-  @ParameterizedTest(name = "killed: {0}")
-  @ValueSource(booleans = {false, true})
-  void dataOfRelease020OpensToo(boolean killed) throws Exception {
-    openDataOf(EarlierRelease.V0_2_0, killed);
-  }
-
-  @InLongRuns
-  @ParameterizedTest(name = "killed: {0}")
-  @ValueSource(booleans = {false, true})
-  void dataOfRelease030OpensToo(boolean killed) throws Exception {
-    openDataOf(EarlierRelease.V0_3_0, killed);
-  }
-
-  private void openDataOf(EarlierRelease release, boolean killed) throws Exception {
     try (var node = new GofkaProcess(settings())) {
-      node.replaceJar(release.jar());
+      node.replaceJar(EarlierRelease.LATEST.jar());
       node.start();
       try (var queue = new ShareQueue(open).create(Map.of());
           var producer = KafkaClients.producer(open, Map.of("transactional.id", "billing"))) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.disk.LogFiles;
 import io.gofka.support.Hang;
-import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -48,16 +47,6 @@ class SharedStopIT {
 
   @Test
   void recordsAndEmptyFoldersOutliveADetourThroughTheLastRelease() throws Exception {
-    takeDetourThrough(EarlierRelease.LATEST);
-  }
-
-  @Test
-  @InLongRuns
-  void recordsAndEmptyFoldersOutliveADetourThroughRelease030() throws Exception {
-    takeDetourThrough(EarlierRelease.V0_3_0);
-  }
-
-  private void takeDetourThrough(EarlierRelease release) throws Exception {
     try (Cluster cluster = Cluster.combined(3, ONE_SHARD)) {
       cluster.start();
       try (Admin admin = KafkaClients.admin(cluster.bootstrap())) {
@@ -71,7 +60,7 @@ class SharedStopIT {
 
       cluster.stop();
       assertStopWasShared(cluster);
-      start(cluster, release.jar());
+      start(cluster, EarlierRelease.LATEST.jar());
       write(cluster, PARTITIONS, "second");
       cluster.stop();
       start(cluster, GofkaProcess.jar());

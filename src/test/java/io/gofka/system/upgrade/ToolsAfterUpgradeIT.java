@@ -26,8 +26,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
@@ -36,8 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kafka's newest tools on a cluster that was upgraded node by node from release 0.2.0. That release
- * has created the groups.
+ * Kafka's newest tools on a cluster that was upgraded node by node from the last release. That
+ * release has created the groups.
  */
 @InLongRuns
 class ToolsAfterUpgradeIT {
@@ -65,7 +63,7 @@ class ToolsAfterUpgradeIT {
                 .with("share.coordinator.state.topic.num.partitions", "3")
                 .with("group.streams.initial.rebalance.delay.ms", "0"));
     for (Broker node : cluster.nodes()) {
-      ((GofkaProcess) node).replaceJar(EarlierRelease.V0_2_0.jar());
+      ((GofkaProcess) node).replaceJar(EarlierRelease.LATEST.jar());
     }
     cluster.start();
     queue = new ShareQueue(cluster.bootstrap());
@@ -73,7 +71,6 @@ class ToolsAfterUpgradeIT {
     clusterId = get(admin.describeCluster().clusterId());
     createGroups();
     for (Broker node : cluster.nodes()) {
-      assertRecordLimitIsRefused();
       node.stop();
       assertTrue(((GofkaProcess) node).replaceJar(GofkaProcess.jar()));
       node.start();
@@ -115,19 +112,6 @@ class ToolsAfterUpgradeIT {
         .allMatch(partition -> partition.isr().size() == partition.replicas().size());
   }
 
-  /** The error depends on the release of the active controller. */
-  private static void assertRecordLimitIsRefused() throws Exception {
-    String message = KafkaClients.failureOf(createTopicWithRecordLimit()).getMessage();
-    assertMatches("(?i)max.decompressed.message.bytes", message);
-  }
-
-  private static KafkaFuture<Void> createTopicWithRecordLimit() {
-    var topic =
-        new NewTopic("limited", 1, (short) 3)
-            .configs(Map.of("max.decompressed.message.bytes", "1000"));
-    return admin.createTopics(List.of(topic)).all();
-  }
-
   @Test
   void clusterToolShowsTheSameClusterWithTheNewApis() {
     assertMatches("Cluster ID: " + clusterId, tool(CLUSTER, "cluster-id"));
@@ -154,10 +138,10 @@ class ToolsAfterUpgradeIT {
     assertMatches("share.version .* FinalizedVersionLevel: 1", before);
 
     tool(FEATURES, "upgrade --release-version 4.4");
-    get(createTopicWithRecordLimit());
 
-    String after = awaitOutput("gofka.version .* FinalizedVersionLevel: 3", FEATURES, "describe");
-    assertMatches("metadata.version .* FinalizedVersionLevel: 4.4-IV2", after);
+    String after =
+        awaitOutput("metadata.version .* FinalizedVersionLevel: 4.4-IV2", FEATURES, "describe");
+    assertMatches("gofka.version .* FinalizedVersionLevel: 5", after);
     assertMatches("share.version .* FinalizedVersionLevel: 2", after);
   }
 

@@ -24,9 +24,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Release 0.4.0 and this release continue one backup, and restore each other's points. */
+/** The last release and this release continue one backup, and restore each other's points. */
 @InLongRuns
-class Release040BackupIT {
+class ReleasedBackupIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final String GROUP = "billing";
   private static final BrokerSettings SETTINGS =
@@ -45,20 +45,20 @@ class Release040BackupIT {
   @TempDir Path folder;
 
   @Test
-  void eachPointIsRestoredAndHasTheGuaranteeOfItsReleases() throws Exception {
+  void eachPointIsRestoredWithItsGuarantee() throws Exception {
     var backup = new BackupCommand(folder);
     var node = new GofkaProcess(SETTINGS);
-    node.replaceJar(EarlierRelease.V0_4_0.jar());
+    node.replaceJar(EarlierRelease.LATEST.jar());
     node.start();
     try (var cluster = new Side(node)) {
       String address = "--bootstrap=" + cluster.bootstrap();
       cluster.createTopic(ORDERS.topic(), 1, Map.of());
       Content first = write(cluster);
-      Point ofOldCommand = backup.list(backupOf040("run", address).getString("time"));
-      assertEquals("none", ofOldCommand.guarantee());
+      Point ofOldCommand = backup.list(backupOfLastRelease("run", address).getString("time"));
+      assertEquals("exactly-once", ofOldCommand.guarantee());
       Content second = write(cluster);
       Point ofOldBroker = backup.run(cluster);
-      assertEquals("at-least-once", ofOldBroker.guarantee());
+      assertEquals("exactly-once", ofOldBroker.guarantee());
 
       node.stop();
       node.replaceJar(GofkaProcess.jar());
@@ -67,7 +67,7 @@ class Release040BackupIT {
       Point upgraded = backup.run(cluster);
       assertEquals("exactly-once", upgraded.guarantee(), upgraded.guaranteeCause());
       Content fourth = write(cluster);
-      Point continued = backup.list(backupOf040("run", address).getString("time"));
+      Point continued = backup.list(backupOfLastRelease("run", address).getString("time"));
 
       var points =
           Map.of(ofOldCommand, first, ofOldBroker, second, upgraded, third, continued, fourth);
@@ -78,7 +78,7 @@ class Release040BackupIT {
         assertEquals(point.getValue(), Content.of(cluster));
       }
       empty(cluster);
-      backupOf040("restore", address, "--yes", "--at=" + upgraded.time());
+      backupOfLastRelease("restore", address, "--yes", "--at=" + upgraded.time());
       assertEquals(third, Content.of(cluster));
     }
   }
@@ -105,8 +105,8 @@ class Release040BackupIT {
     get(cluster.admin().deleteTopics(List.of(ORDERS.topic())).all());
   }
 
-  private JsonObject backupOf040(String verb, String... options) throws IOException {
-    String jar = EarlierRelease.V0_4_0.jar().toString();
+  private JsonObject backupOfLastRelease(String verb, String... options) throws IOException {
+    String jar = EarlierRelease.LATEST.jar().toString();
     var words = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-jar", jar));
     words.addAll(List.of("backup", verb, folder.toString(), "--json"));
     words.addAll(List.of(options));

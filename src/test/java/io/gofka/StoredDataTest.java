@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InCi;
-import java.io.IOException;
-import java.io.InputStream;
+import io.gofka.support.Zips;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -34,9 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Data directories of earlier releases open whole. Each sample was written by the first release
- * with that format version, and has been stopped or killed: three partitions of {@code orders} with
- * records of all codecs, a compacted topic, a deleted one, committed offsets, altered settings.
+ * A data directory in the first format, from commit 053cd8d, opens whole. Its node was stopped or
+ * killed. It has three partitions of {@code orders} with records of all codecs, a compacted topic,
+ * a deleted topic, committed offsets and altered settings. {@code ReleasedDataIT} opens later data.
  */
 @InCi
 class StoredDataTest {
@@ -50,7 +46,7 @@ class StoredDataTest {
   @ParameterizedTest
   @ValueSource(strings = {"format-1-stopped", "format-1-killed"})
   void dataOfAnEarlierReleaseOpensWholeAndIsWrittenOn(String sample) throws Exception {
-    unzip("/data/" + sample + ".zip");
+    Zips.unpack(Path.of("src/test/resources/data", sample + ".zip"), directory);
     try (EmbeddedNode node = start()) {
       assertRecords(node.bootstrapServers(), 0);
       assertMetadata(node.bootstrapServers());
@@ -162,21 +158,6 @@ class StoredDataTest {
               new TopicPartition("orders", 1), new OffsetAndMetadata(222),
               new TopicPartition("orders", 2), new OffsetAndMetadata(333)),
           admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata().get());
-    }
-  }
-
-  private void unzip(String resource) throws IOException {
-    try (InputStream bytes = StoredDataTest.class.getResourceAsStream(resource);
-        ZipInputStream zip = new ZipInputStream(bytes)) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path path = directory.resolve(entry.getName());
-        if (entry.isDirectory()) {
-          Files.createDirectories(path);
-        } else {
-          Files.createDirectories(path.getParent());
-          Files.copy(zip, path);
-        }
-      }
     }
   }
 }

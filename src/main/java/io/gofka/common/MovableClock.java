@@ -25,6 +25,18 @@ public final class MovableClock implements Clock, ClockMoves {
   private final List<Function<Moved, CompletionStage<Void>>> listeners =
       new CopyOnWriteArrayList<>();
 
+  private final long aheadMs;
+
+  /** Starts at the system's date. */
+  public MovableClock() {
+    aheadMs = 0;
+  }
+
+  /** Starts at another date, such as that of stored data. */
+  public MovableClock(long timestampMs) {
+    aheadMs = timestampMs - SYSTEM.timestampMs();
+  }
+
   @Override
   public long nowMs() {
     return SYSTEM.nowMs();
@@ -32,7 +44,7 @@ public final class MovableClock implements Clock, ClockMoves {
 
   @Override
   public long timestampMs() {
-    return SYSTEM.timestampMs() + totalMs();
+    return SYSTEM.timestampMs() + aheadMs + totalMs();
   }
 
   private long totalMs() {

@@ -22,15 +22,18 @@ public final class S3Server implements AutoCloseable {
 
   private final Path folder = TestFolders.create("s3");
   private final List<Integer> ports = new ArrayList<>();
-  private final int port = newPort();
+  private final int port;
   private ForkedProcess process;
 
-  private S3Server() {}
+  private S3Server(int port) {
+    this.port = port;
+    ports.add(port);
+  }
 
   /** Fails the test if the program is missing. */
   public static S3Server seaweedFs() throws IOException {
     Need.SEAWEEDFS.require();
-    S3Server server = new S3Server();
+    S3Server server = new S3Server(Ports.free());
     Path folder = server.folder;
     Files.writeString(
         folder.resolve("keys.json"),
@@ -68,18 +71,26 @@ public final class S3Server implements AutoCloseable {
 
   /** A second implementation. Fails the test if the program is missing. */
   public static S3Server rclone() throws IOException {
+    S3Server server = new S3Server(Ports.free());
+    return server.startRclone(server.folder.resolve("data"));
+  }
+
+  /** The same with the objects as files in this folder, which may have objects already. */
+  public static S3Server rclone(Path data, int port) throws IOException {
+    return new S3Server(port).startRclone(data);
+  }
+
+  private S3Server startRclone(Path data) throws IOException {
     Need.RCLONE.require();
-    S3Server server = new S3Server();
-    Path data = server.folder.resolve("data");
     Files.createDirectories(data.resolve(BUCKET));
-    return server.start(
+    return start(
         List.of(
             "rclone",
             "serve",
             "s3",
             data.toString(),
             "--config=",
-            "--addr=127.0.0.1:" + server.port,
+            "--addr=127.0.0.1:" + port,
             "--auth-key=" + ACCESS_KEY + "," + SECRET_KEY));
   }
 
@@ -130,6 +141,16 @@ public final class S3Server implements AutoCloseable {
         BUCKET,
         "gofka.remote.endpoint",
         "http://127.0.0.1:" + port);
+  }
+
+  /** What a broker in this JVM needs. The keys are system properties until {@link #close}. */
+  public Map<String, String> settingsInThisJvm() {
+    keepSdkOnThisMachine();
+    System.setProperty("aws.accessKeyId", ACCESS_KEY);
+    System.setProperty("aws.secretAccessKey", SECRET_KEY);
+    var settings = new HashMap<>(settings());
+    settings.put("gofka.remote.credentials", "aws");
+    return settings;
   }
 
   /** The keys for a forked node. They override inherited ones, and nothing else is looked up. */
@@ -193,6 +214,8 @@ public final class S3Server implements AutoCloseable {
   @Override
   public void close() {
     process.close();
+    System.clearProperty("aws.accessKeyId");
+    System.clearProperty("aws.secretAccessKey");
     TestFolders.delete(folder);
     // SeaweedFS has a socket file for most ports, and no flag for the place of some.
     for (int each : ports) {

@@ -62,10 +62,13 @@
     <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries. The weekly workflow tries their newest patches. -->
+    <!-- With 5.2.5, the build doesn't find the modules for gRPC and the event bus bridge. -->
     <vertx.version>5.2.3</vertx.version>
     <guava.version>33.8.0-jre</guava.version>
     <netty.version>4.2.22.Final</netty.version>
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- Jackson 3 has other packages: programs with Streams or a schema codec bring version 2, and Avro needs it. -->
     <jackson.version>2.23.1</jackson.version>
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
@@ -79,7 +82,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <re2j.version>1.9</re2j.version>
     <avro.version>1.12.2</avro.version>
@@ -145,6 +148,12 @@
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- These classes must have the version of their native code. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-classes</artifactId>
+        <version>${tcnative.version}</version>
       </dependency>
       <!-- The version that gRPC's libraries bring has an advisory. -->
       <dependency>
@@ -336,6 +345,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <version>${tcnative.version}</version>
       <classifier>linux-x86_64</classifier>
       <optional>true</optional>
       <exclusions>
@@ -348,6 +358,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <version>${tcnative.version}</version>
       <classifier>linux-aarch_64</classifier>
       <optional>true</optional>
       <exclusions>
@@ -528,8 +539,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <!-- The last version that runs in a Maven before 3.6.3, which it has to refuse. -->
-        <version>3.4.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tool-versions</id>

@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # Some tests build the last release from its commit.
           fetch-depth: 0
@@ -37,7 +37,7 @@ jobs:
       - name: Take the newest patches
         if: matrix.upgrade == 'libraries'
         run: |
-          ./mvnw -B org.codehaus.mojo:versions-maven-plugin:2.19.1:update-properties -DgenerateBackupPoms=false \
+          ./mvnw -B org.codehaus.mojo:versions-maven-plugin:2.26.1:update-properties -DgenerateBackupPoms=false \
             -DexcludeProperties=lit.version,sockjs.version \
             -DallowMajorUpdates=false -DallowMinorUpdates=false '-Dmaven.version.ignore=(?i).*[.-](alpha|beta|rc|cr|m[0-9]|android).*'
           git diff pom.xml

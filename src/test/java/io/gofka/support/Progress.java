@@ -27,20 +27,26 @@ import org.junit.platform.launcher.TestIdentifier;
 public final class Progress implements TestExecutionListener {
   private static final long INTERVAL_MS = 15_000;
 
-  /** A line of the journal. The processor time is that of the test's JVM, without its children. */
-  private record Finished(long atMs, long processorMs, int passed, int failed, String name) {
+  /**
+   * A line of the journal, which {@code .ci/times} reads too. The processor time is that of the
+   * test's JVM, without its children.
+   */
+  private record Finished(
+      long atMs, long durationMs, long processorMs, int passed, int failed, String name) {
     static Finished parse(String line) {
       String[] fields = line.split(" ");
       return new Finished(
           Long.parseLong(fields[0]),
           Long.parseLong(fields[1]),
-          Integer.parseInt(fields[2]),
+          Long.parseLong(fields[2]),
           Integer.parseInt(fields[3]),
-          fields[4]);
+          Integer.parseInt(fields[4]),
+          fields[5]);
     }
 
     String line() {
-      return atMs + " " + processorMs + " " + passed + " " + failed + " " + name + "\n";
+      return String.format(
+          Locale.ROOT, "%d %d %d %d %d %s\n", atMs, durationMs, processorMs, passed, failed, name);
     }
   }
 
@@ -48,6 +54,7 @@ public final class Progress implements TestExecutionListener {
   private final PrintStream console;
   private final LongSupplier clockMs;
   private String testClass = "";
+  private long startedMs;
   private long processorMsBefore;
   private int passed;
   private int failed;
@@ -80,6 +87,7 @@ public final class Progress implements TestExecutionListener {
         .ifPresent(
             name -> {
               testClass = name;
+              startedMs = clockMs.getAsLong();
               processorMsBefore = processorMs();
               passed = 0;
               failed = 0;
@@ -101,15 +109,10 @@ public final class Progress implements TestExecutionListener {
       passed++;
     }
     if (topLevelClass(test).isPresent()) {
-      print(
-          append(
-              new Finished(
-                  clockMs.getAsLong(),
-                  processorMs() - processorMsBefore,
-                  passed,
-                  failed,
-                  testClass),
-              journal.get()));
+      long nowMs = clockMs.getAsLong();
+      long processorMs = processorMs() - processorMsBefore;
+      var finished = new Finished(nowMs, nowMs - startedMs, processorMs, passed, failed, testClass);
+      print(append(finished, journal.get()));
     }
   }
 

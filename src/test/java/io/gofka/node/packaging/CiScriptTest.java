@@ -1,7 +1,7 @@
 package io.gofka.node.packaging;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
@@ -15,6 +15,8 @@ import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,26 +33,73 @@ class CiScriptTest {
   void copyScript() throws IOException {
     Files.createDirectory(project.resolve(".ci"));
     Files.copy(Path.of(".ci/run"), project.resolve(".ci/run"));
-    for (String step : List.of(".ci/install", ".ci/check", ".ci/site", "mvnw")) {
-      Path script = Files.writeString(project.resolve(step), "#!/bin/sh\nbasename \"$0\"\n");
-      assertTrue(script.toFile().setExecutable(true));
+    Files.copy(Path.of(".ci/times"), project.resolve(".ci/times"), COPY_ATTRIBUTES);
+    for (String step : List.of("install", "check", "site")) {
+      writeScript(".ci/" + step, "echo ran " + step);
     }
+    writeScript("mvnw", "for word; do [[ $word = -* ]] || echo ran $word; done");
+  }
+
+  private void writeScript(String name, String commands) throws IOException {
+    Path script = Files.writeString(project.resolve(name), "#!/usr/bin/env bash\n" + commands);
+    assertTrue(script.toFile().setExecutable(true));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "-q, install check mvnw site",
-    "-Dgofka.long=false, install check mvnw site",
-    "-Dgofka.long, install check mvnw mvnw mvnw mvnw mvnw mvnw mvnw site",
-    "-Dgofka.long=true -Dgofka.sim.minutes=450, install check mvnw mvnw mvnw mvnw mvnw mvnw mvnw site",
-    "-Dgofka.part=unit -Dgofka.long=true, install check mvnw",
-    "-Dgofka.long=true -Dgofka.part=deployment, install check mvnw site"
+    "-q, verify site",
+    "-Dgofka.long=false, verify site",
+    "-Dgofka.long, test verify verify verify verify verify verify site",
+    "-Dgofka.long=true -Dgofka.sim.minutes=450, test verify verify verify verify verify verify site",
+    "-Dgofka.part=unit -Dgofka.long=true, test",
+    "-Dgofka.long=true -Dgofka.part=deployment, verify site"
   })
-  void optionsChooseTheSteps(String options, String steps) {
+  void optionsChooseTheSteps(String options, String afterTheChecks) {
     ForkedProcess.Result result = run(options);
 
     assertEquals(0, result.exitCode(), result::all);
-    assertEquals(List.of(steps.split(" ")), result.out().lines().toList());
+    assertEquals("test-compile install check spotless:check " + afterTheChecks, steps(result));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ".ci/install, exit 1, test-compile",
+    ".ci/check, exit 1, test-compile install",
+    "mvnw, '[[ $* != *spotless:check* ]]', install check",
+    "mvnw, '[[ $* != *test-compile* ]]', install check",
+    "mvnw, '[[ $* != *verify* ]]', install check site",
+    ".ci/site, exit 1, test-compile install check spotless:check verify"
+  })
+  void eachFailedStepFailsTheRun(String script, String commands, String otherSteps)
+      throws IOException {
+    writeScript(script, commands);
+
+    ForkedProcess.Result result = run("-q");
+
+    assertEquals(1, result.exitCode(), result::all);
+    assertEquals(otherSteps, steps(result));
+    assertTrue(result.out().contains("the whole run"), result::all);
+  }
+
+  @Test
+  void runEndsWithItsStepsAndItsTwentySlowestClasses() throws IOException {
+    Path reports = Files.createDirectories(project.resolve("target/surefire-reports"));
+    Files.writeString(reports.resolve("progress-0.txt"), "99000 99000 0 1 0 OfAnEarlierRun\n");
+    writeScript(
+        "mvnw",
+        """
+        for n in {1..25}; do echo "25000 ${n}000 0 2 0 Test$n"; done > target/surefire-reports/progress-1.txt
+        """);
+
+    List<String> lines = run("-q").out().lines().map(String::strip).toList();
+
+    for (String step : List.of("install", "check", "format", "compile and lint", "site")) {
+      assertTrue(lines.stream().anyMatch(line -> line.matches("\\d+ +\\d+  " + step)), step);
+    }
+    assertTrue(lines.contains("25  of these, 50 unit tests"), lines::toString);
+    assertEquals(
+        IntStream.range(0, 20).mapToObj(n -> (25 - n) + "  Test" + (25 - n)).toList(),
+        lines.subList(lines.size() - 20, lines.size()));
   }
 
   @ParameterizedTest
@@ -70,7 +119,7 @@ class CiScriptTest {
 
   @Test
   void everySystemTestIsInExactlyOnePart() throws IOException {
-    Files.writeString(project.resolve("mvnw"), "#!/bin/sh\necho \"$@\"\n");
+    writeScript("mvnw", "echo \"$@\"");
     Path sources = Path.of("src/test/java");
     List<PathMatcher> parts =
         Pattern.compile("-Dtest.system.classes=(\\S+)")
@@ -97,7 +146,16 @@ class CiScriptTest {
 
     assertEquals(0, result.exitCode());
     assertTrue(result.out().contains("-Dgofka.part"), result::all);
-    assertFalse(result.out().lines().anyMatch("install"::equals), result::all);
+    assertEquals("", steps(result));
+  }
+
+  private static String steps(ForkedProcess.Result result) {
+    return result
+        .out()
+        .lines()
+        .filter(line -> line.startsWith("ran "))
+        .map(line -> line.substring("ran ".length()))
+        .collect(Collectors.joining(" "));
   }
 
   private ForkedProcess.Result run(String options) {

@@ -51,14 +51,14 @@ public final class Seeds implements Iterable<Long> {
   private static volatile OptionalLong current = OptionalLong.empty();
 
   private final long[] seeds;
-  private final int countInCi;
+  private final int fullCount;
   private final Duration share;
   private final int loops;
   private int begunLoops;
 
-  private Seeds(LongStream seeds, int countInCi, Duration share, int loops) {
+  private Seeds(LongStream seeds, int fullCount, Duration share, int loops) {
     this.seeds = (isReplay() ? option(SEED).stream() : seeds).toArray();
-    this.countInCi = countInCi;
+    this.fullCount = fullCount;
     this.share = isReplay() || option(COUNT).isPresent() ? Duration.ZERO : share;
     this.loops = loops;
   }
@@ -67,22 +67,24 @@ public final class Seeds implements Iterable<Long> {
    * Fixed seeds from 0 on, and then new seeds, for one loop.
    *
    * @param quick the number of fixed seeds in the quick run
-   * @param ci their number in CI and in the long run
+   * @param all their number with {@link Amount#includesAllTests}; CI runs the first quarter
    * @param shareSeconds the time for new seeds, out of the default budget
    */
-  public static Seeds of(int quick, int ci, int shareSeconds) {
+  public static Seeds of(int quick, int all, int shareSeconds) {
     Duration share = Duration.ofSeconds(shareSeconds * budgetMinutes()).dividedBy(DEFAULT_MINUTES);
-    return new Seeds(range(0, Amount.of(quick, ci, ci)), ci, share, 1);
+    int inCi = Math.max(quick, Math.ceilDiv(all, 4));
+    int count = Amount.includesAllTests() ? all : Amount.of(quick, inCi, all);
+    return new Seeds(range(0, count), all, share, 1);
   }
 
   /** The same number of fixed seeds, from another first seed on. */
   public Seeds from(long first) {
-    return new Seeds(range(first, count()), countInCi, share, loops);
+    return new Seeds(range(first, count()), fullCount, share, loops);
   }
 
   /** The same seeds for several loops, which divide the share. */
   public Seeds sharedBy(int numLoops) {
-    return new Seeds(LongStream.of(seeds), countInCi, share, numLoops);
+    return new Seeds(LongStream.of(seeds), fullCount, share, numLoops);
   }
 
   /** Consecutive seeds. The options may set another first seed and number. */
@@ -163,11 +165,11 @@ public final class Seeds implements Iterable<Long> {
   }
 
   /**
-   * Whether there are at least as many fixed seeds as in CI. Only then can a test assert which
-   * situations its seeds have reached.
+   * Whether there are at least as many fixed seeds as in the long run. Only then can a test assert
+   * which situations its seeds have reached.
    */
   public boolean isFullSample() {
-    return !isReplay() && count() >= countInCi;
+    return !isReplay() && count() >= fullCount;
   }
 
   /** For parameterized and dynamic tests, which call {@link #begin} themselves. */

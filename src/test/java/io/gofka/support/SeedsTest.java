@@ -50,7 +50,8 @@ class SeedsTest {
   void withoutOptionsTheTestChoosesItsSeeds() {
     assertEquals(List.of(0L, 1L), list(Seeds.of(2, 2, 2)));
     assertEquals(List.of(1L, 2L), list(Seeds.of(2, 2, 2).from(1)));
-    assertEquals(TestRun.CURRENT != TestRun.QUICK, Seeds.of(1, 2, 3).isFullSample());
+    assertEquals(Amount.includesAllTests(), Seeds.of(1, 2, 3).isFullSample());
+    assertEquals(Amount.includesAllTests() ? 9 : Amount.of(2, 3, 9), Seeds.of(2, 9, 3).count());
     assertEquals(TestRun.CURRENT != TestRun.LONG, Seeds.singleOrNewInLongRuns(5) == 5);
   }
 

@@ -40,7 +40,7 @@ class DifferentialIT {
       chosenShapes.orElse(List.of("1x8", "3x1", "1x1", "3x8").subList(0, Amount.of(1, 4))).stream()
           .map(Shape::parse)
           .toList();
-  private final Seeds seeds = Seeds.of(1, 3, 120).sharedBy(shapes.size());
+  private final Seeds seeds = Seeds.of(3, 3, 120).sharedBy(shapes.size());
   private final Survey survey = new Survey();
 
   private static Optional<List<String>> option(String name) {

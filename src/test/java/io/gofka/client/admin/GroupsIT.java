@@ -18,6 +18,7 @@ import io.gofka.client.GroupLag;
 import io.gofka.client.OffsetReset;
 import io.gofka.client.Plan;
 import io.gofka.client.TopicPartition;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the client's administration says and does about groups of Kafka's own consumers. */
+@InLongRuns
 class GroupsIT {
 
   @RegisterExtension

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The bucket of the simulations behaves like real servers. */
+@InLongRuns
 class BucketIT {
   private static final Map<String, String> IN_A_FOLDER = Map.of("gofka.remote.prefix", "größe/a+b");
 
@@ -36,7 +37,6 @@ class BucketIT {
   }
 
   @Test
-  @InLongRuns
   void seaweedFsKeepsTheContractAndWrongSettingsAreNamed() throws Exception {
     try (S3Server server = S3Server.seaweedFs();
         Bucket bucket = server.open(IN_A_FOLDER)) {
@@ -61,7 +61,6 @@ class BucketIT {
   }
 
   @Test
-  @InLongRuns
   void seaweedFsTakesManyObjectsAndLargeOnes() throws IOException {
     try (S3Server server = S3Server.seaweedFs();
         Bucket bucket = server.open(IN_A_FOLDER)) {
@@ -71,7 +70,6 @@ class BucketIT {
   }
 
   @Test
-  @InLongRuns
   void rcloneKeepsTheContract() throws IOException {
     try (S3Server server = S3Server.rclone();
         Bucket bucket = server.open(IN_A_FOLDER)) {

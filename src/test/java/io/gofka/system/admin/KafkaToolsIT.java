@@ -116,6 +116,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void topicsToolReportsTheBrokersRefusal() {
     var result =
         run(
@@ -287,6 +288,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void deleteRecordsToolMovesTheStartOfTheLog() throws Exception {
     TopicPartition partition = topicWith(50);
     Path json =
@@ -333,6 +335,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void logDirsToolShowsSizes() throws Exception {
     TopicPartition partition = topicWith(50);
     String out =
@@ -377,6 +380,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void clusterToolNamesTheCluster() {
     var result =
         run(
@@ -398,6 +402,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void configToolSetsShowsAndRemovesAQuota() {
     String main = "org.apache.kafka.tools.ConfigCommand";
     tool(main, "--alter", "--client", "limited", "--add-config", "producer_byte_rate=1024");
@@ -425,6 +430,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void apiVersionsToolFindsNothingItCannotUse() {
     String out = tool("org.apache.kafka.tools.BrokerApiVersionsCommand");
     assertMatches("127.0.0.1:" + FIXTURE.broker().port() + " \\(id: \\d+", out);
@@ -435,6 +441,7 @@ class KafkaToolsIT {
   }
 
   @Test
+  @InLongRuns
   void dumpToolReadsASegmentOfTheDataFolder() throws Exception {
     var partition = new TopicPartition(fresh("dumped"), 0);
     for (String codec : KafkaClients.CODECS) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A distributed Connect worker copies a file to a topic exactly once, and from there to a file. */
+@InLongRuns
 class KafkaConnectIT {
   private final Broker broker =
       Broker.create(
@@ -56,7 +57,6 @@ class KafkaConnectIT {
     assertEquals(List.of(), worker.errors());
   }
 
-  @InLongRuns
   @Test
   void eachLineIsCopiedOnceThroughRestartsOfWorkerAndBroker() throws Exception {
     String bootstrap = broker.bootstrap();

@@ -76,6 +76,7 @@ import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.junit.jupiter.api.Test;
 
 /** Kafka Streams with {@code group.protocol=streams}: a word count and a join. */
+@InLongRuns
 class StreamsGroupIT {
   private static final String APPLICATION_ID = "shop";
 
@@ -133,7 +134,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void staticInstanceIsRestartedWithoutARebalance() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {
@@ -156,7 +156,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void instancesHaveStandbysAndKnowWhereEachKeyIs() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {
@@ -192,7 +191,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void stoppedApplicationChangesItsProtocolAndBack() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {
@@ -214,7 +212,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void toolListsDescribesResetsAndDeletes() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {
@@ -243,7 +240,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void resultsAreTheSameWhenAnInstanceAndTheCoordinatorAreKilled() throws Exception {
     BrokerSettings node =
         quick(TransactionFailoverIT.NODE)
@@ -282,7 +278,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void internalTopicsThatTheClassicProtocolHasCreatedFit() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {
@@ -318,7 +313,6 @@ class StreamsGroupIT {
   }
 
   @Test
-  @InLongRuns
   void instanceThatFailsShutsTheOthersDown() throws Exception {
     onOneNode(
         (bootstrap, admin) -> {

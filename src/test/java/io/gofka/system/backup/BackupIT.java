@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes start from earlier copies of their disks, while clients or other nodes keep running. */
+@InLongRuns
 class BackupIT {
   private static final BrokerSettings SINGLE =
       BrokerSettings.named("backup").with("transaction.state.log.num.partitions", "1");
@@ -72,7 +73,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void producersLoseNoRecordWhenThreeNodesAreRestored() throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
       bootstrap = cluster.bootstrap();
@@ -113,7 +113,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void transactionalProducerIsFencedWhenThreeNodesAreRestored() throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
       bootstrap = cluster.bootstrap();
@@ -144,7 +143,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void oneNodeOfThreeCatchesUpFromAnOldSnapshot() throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER)) {
       bootstrap = cluster.bootstrap();
@@ -176,7 +174,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void brokersStopWhenTheOnlyControllerStartsFromAnOldSnapshot() throws Exception {
     try (Cluster cluster = Cluster.separate(1, 2, CLUSTER.allowingInLog(LOST))) {
       bootstrap = cluster.bootstrap();
@@ -203,7 +200,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void brokerThatARestoreHasLeftOutStopsAlthoughASnapshotHasReplacedItsEntry() throws Exception {
     BrokerSettings settings =
         CLUSTER.with("metadata.log.max.record.bytes.between.snapshots", "1").allowingInLog(LOST);
@@ -235,7 +231,6 @@ class BackupIT {
   }
 
   @Test
-  @InLongRuns
   void nodeStopsWhenALaggingNodeAndAnOldSnapshotHaveFormedTheMajority() throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER.allowingInLog(LOST))) {
       bootstrap = cluster.bootstrap();
@@ -262,7 +257,6 @@ class BackupIT {
   /** Both parts write in the same leader epoch. A deletion leaves no batch to compare. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @InLongRuns
   void recoverySetsAsideOneBranchAfterARestoreOfTwoNodes(boolean deletesRecords) throws Exception {
     try (Cluster cluster = Cluster.combined(3, CLUSTER.allowingInLog(LOST))) {
       bootstrap = cluster.bootstrap();

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.backup.MockS3.Tier;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka backup} with a bucket that archives objects, or keeps their versions. */
-@InCi
+@InLongRuns
 class BucketRulesIT {
   @RegisterExtension final TestNode node = new TestNode();
   @TempDir Path folder;
@@ -59,7 +58,6 @@ class BucketRulesIT {
   }
 
   @Test
-  @InLongRuns
   void verifyTellsWhichTiersCanBeRead() {
     for (Tier tier : List.of(Tier.DEEP_ARCHIVE, Tier.ARCHIVE_ACCESS)) {
       s3.movePacks(tier);
@@ -72,7 +70,6 @@ class BucketRulesIT {
   }
 
   @Test
-  @InLongRuns
   void roundReportsArchivedPacksUntilAFullRound() throws Exception {
     Path metrics = folder.resolve("backup.prom");
     s3.movePacks(Tier.GLACIER);
@@ -85,7 +82,6 @@ class BucketRulesIT {
   }
 
   @Test
-  @InLongRuns
   void forgetSaysWhatStaysInABucketWithVersions() {
     backup(0, "run", cluster(), "--exclude=orders");
     String rule = "NoncurrentVersionExpiration";

@@ -11,7 +11,7 @@ import io.gofka.backup.store.Backup;
 import io.gofka.backup.store.FileStorage;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka backup} in a folder on a disk that is full to the last block. */
-@InCi
+@InLongRuns
 class FullBackupDiskIT {
   private static final long DAY_MS = 86_400_000;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.WireClient;
 import io.gofka.system.mirror.Side;
 import io.gofka.system.process.BrokerSettings;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with the odd names and kinds of many years is restored as far as possible. */
+@InLongRuns
 class OddNamesIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final String OTHER_PROTOCOL = "elections";

@@ -110,6 +110,7 @@ class OnlineBackupIT {
   }
 
   @Test
+  @InLongRuns
   void roundsEndAtTheBackupOfAnotherCluster() throws Exception {
     try (var both = new MirrorFixture()) {
       both.source.createTopic("orders", 1, Map.of());

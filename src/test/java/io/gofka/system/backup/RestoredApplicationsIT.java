@@ -5,6 +5,7 @@ import static io.gofka.system.backup.Guarantee.EXACTLY_ONCE;
 import static io.gofka.system.backup.OrderCount.KAFKA_STREAMS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.backup.BackupCommand.Point;
 import io.gofka.system.mirror.Side;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Their results, as Kafka's consumers read them, judge the point.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@InLongRuns
 class RestoredApplicationsIT {
   private static final Pattern LACK =
       Pattern.compile("lacks topics (?<names>.+), because .* --at (?<time>\\S+)\\.$");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka dashboard} as a process, for a cluster with logins and ACLs. */
+@InLongRuns
 class DashboardCommandIT {
   @RegisterExtension static final Browser BROWSER = new Browser();
 
@@ -123,7 +124,6 @@ class DashboardCommandIT {
   }
 
   @Test
-  @InLongRuns
   void whatAUserMayNotSeeLooksNeitherEmptyNorHealthy() throws IOException {
     node.addUser("ann");
     open("ann", "--commands");
@@ -143,7 +143,6 @@ class DashboardCommandIT {
   }
 
   @Test
-  @InLongRuns
   void commandsChangeTheClusterAndAnOutageOutdatesThePage() throws IOException {
     open("admin", "--commands");
     BROWSER.click(Kind.BUTTON, "Create topic");
@@ -159,7 +158,6 @@ class DashboardCommandIT {
   }
 
   @Test
-  @InLongRuns
   void wrongLoginAndPortInUseEndTheCommand() throws IOException {
     assertFails(start("nobody", "--commands"), "password");
     assertFails(
@@ -177,7 +175,6 @@ class DashboardCommandIT {
   }
 
   @Test
-  @InLongRuns
   void noLinkIsDeadNothingOverflowsAndAxeFindsNothing() throws IOException {
     open("admin", "--registry-login");
     BROWSER.see("All 2 partitions are healthy.");

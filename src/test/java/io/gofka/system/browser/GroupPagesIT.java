@@ -31,6 +31,7 @@ import org.openqa.selenium.Keys;
 
 /** The pages Groups and Flow, with groups that have read everything and stopped. */
 @TestMethodOrder(OrderAnnotation.class)
+@InLongRuns
 class GroupPagesIT {
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> MAIL = Topic.ofStrings("mail");
@@ -95,7 +96,6 @@ class GroupPagesIT {
   }
 
   @Test
-  @InLongRuns
   void aStoppedGroupIsMovedAfterAPreview() {
     BROWSER.open(page + "/groups/billing#reset?group=billing");
     BROWSER.see("Reset the offsets of a group");
@@ -108,7 +108,6 @@ class GroupPagesIT {
   }
 
   @Test
-  @InLongRuns
   void queueShowsItsSettingsAndTheKeyThatStopsAPartition() throws Exception {
     try (var queue = new ShareQueue(NODE.bootstrap()).create(Map.of());
         var producer = KafkaClients.producer(NODE.bootstrap(), Map.of("linger.ms", "100"))) {
@@ -219,7 +218,6 @@ class GroupPagesIT {
   }
 
   @Test
-  @InLongRuns
   void ofManyGroupsTheOneThatIsClickedIsInView() {
     for (int i = 0; i < 30; i++) {
       kafka
@@ -241,7 +239,6 @@ class GroupPagesIT {
   }
 
   @Test
-  @InLongRuns
   void flowShowsTheWayOfRecordsAsPictureAndAsTable() {
     BROWSER.open(page + "/flow?topic=orders");
     BROWSER.see("Broker 1");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the tests in {@code dashboard/modules.js}: numbers, times, patches, rows, charts. */
+@InLongRuns
 class ModulesIT {
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("modules"));

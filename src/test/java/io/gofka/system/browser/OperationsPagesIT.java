@@ -30,6 +30,7 @@ import org.openqa.selenium.Keys;
 
 /** Replicas, leaders and the settings of brokers are changed in the page and by commands. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@InLongRuns
 class OperationsPagesIT {
   private static final String RATE = "follower.replication.throttled.rate";
 
@@ -125,7 +126,6 @@ class OperationsPagesIT {
   }
 
   @Test
-  @InLongRuns
   void settingsOfBrokersAreChangedAndAThrottleThatWasLeftIsShown() {
     open(1, "/nodes");
     BROWSER.type("Name contains", "log.dirs");
@@ -147,7 +147,6 @@ class OperationsPagesIT {
   }
 
   @Test
-  @InLongRuns
   void nodeThatStopsCancelsItsMovesAndOneThatIsKilledLeavesAWarning() throws Exception {
     create("large", 1);
     gofka("perf produce large --records 30000 --size 1000");
@@ -168,7 +167,6 @@ class OperationsPagesIT {
 
   @Test
   @Order(Integer.MAX_VALUE) // The other tests need three nodes.
-  @InLongRuns
   void nodeIsRemovedInItsOwnPageWhenNoTopicNeedsIt() throws Exception {
     create("wide", 1, 2, 3);
     create("narrow", 3);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** What every page has, and the pages Now, Nodes and Raft of a small cluster. */
+@InLongRuns
 class ShellPagesIT {
   private static final String BROKER_IN_PALETTE = "Broker 1\nnode";
   private static final String CHOSEN_IN_PALETTE =

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes behind one address, a real provider on another site, and Chromium. */
 @Needs(Need.IDENTITY_PROVIDER)
+@InLongRuns
 class SingleSignOnIT {
   @RegisterExtension static final Browser BROWSER = new Browser();
 
@@ -220,7 +221,6 @@ class SingleSignOnIT {
   }
 
   @Test
-  @InLongRuns
   void nodeWithoutSingleSignOnLoadsNoneOfItsClasses() throws IOException {
     Path loaded = folder.resolve("loaded.txt");
     BrokerSettings settings = secured("no-sso").withJvmOption("-Xlog:class+load:file=" + loaded);

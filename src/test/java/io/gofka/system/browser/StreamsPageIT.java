@@ -11,6 +11,7 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Windows;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.clients.StreamsApplication;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The group's page of an application of Gofka Streams or Kafka Streams. */
+@InLongRuns
 class StreamsPageIT {
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A topic and its records, from creating to deleting it, as somebody does it on the pages. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@InLongRuns
 class TopicPagesIT {
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("topic-pages"));
@@ -263,7 +264,6 @@ class TopicPagesIT {
   }
 
   @Test
-  @InLongRuns
   void schemasAreRegisteredCheckedComparedAndDeletedOnThePageAndByTheCommand(@TempDir Path folder)
       throws IOException {
     String order =
@@ -308,7 +308,6 @@ class TopicPagesIT {
   }
 
   @Test
-  @InLongRuns
   void mirroredTopicIsMarkedAndReadOnlyAndInTheHeadlineWhenStopped() {
     String page = Browser.pageOf(NODE.broker());
     try (Broker source = Broker.create(BrokerSettings.named("topic-pages-source"))) {

@@ -2,6 +2,7 @@ package io.gofka.system.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.Shell;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** DuckDB compares what {@code consume} prints with the JSON that was sent. */
 @Needs(Need.DUCKDB)
+@InLongRuns
 class AnalysisIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("analysis"));

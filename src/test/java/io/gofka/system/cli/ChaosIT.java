@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Processes of {@code gofka demo} are killed on purpose, and the cluster tells how it recovers. */
+@InLongRuns
 class ChaosIT {
 
   private static final HttpClient HTTP =
@@ -152,7 +153,6 @@ class ChaosIT {
         "has repaired 1 range");
   }
 
-  @InLongRuns
   @Test
   void brokerThatLostItsDiskCopiesItsReplicasAgain() throws IOException {
     List<Path> marks = new ArrayList<>();
@@ -166,13 +166,11 @@ class ChaosIT {
     assertEquals(2, marks.stream().filter(Files::exists).count());
   }
 
-  @InLongRuns
   @Test
   void brokerWithAHungDiskHandsOverAndReturns() {
     assertStory("disk-hung", "was stalled", "was fenced", "is back", "all its replicas in sync");
   }
 
-  @InLongRuns
   @ParameterizedTest
   @ValueSource(
       strings = {

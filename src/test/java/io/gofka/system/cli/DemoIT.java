@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The command demo, and what it leaves behind: nothing. */
 @Needs(Need.GOFKA_AS_BROKER)
+@InLongRuns
 class DemoIT {
 
   private static void awaitEnd(List<ProcessHandle> nodes) {
@@ -78,7 +79,6 @@ class DemoIT {
   }
 
   @Test
-  @InLongRuns
   void nodesOfADemoThatKeepsItsDataStopCleanly() throws Exception {
     Path temporary = TestFolders.create("demo-kept");
     Path data = temporary.resolve("data");
@@ -93,7 +93,6 @@ class DemoIT {
   }
 
   @Test
-  @InLongRuns
   void nodesEndWithAKilledDemoAndTheNextOneDeletesItsFolder() throws Exception {
     Path temporary = TestFolders.create("demo-killed");
     try (Demo demo = Demo.start(temporary, "--controllers", "1", "--brokers", "1", "--empty")) {

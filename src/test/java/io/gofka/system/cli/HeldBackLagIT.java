@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The group billing is at offset 0, before 1,000 records of the open transaction "till". */
+@InLongRuns
 class HeldBackLagIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.named("held-back")
@@ -105,7 +106,6 @@ class HeldBackLagIT {
   }
 
   @Test
-  @InLongRuns
   void userWhoMayNotDescribeTheIdLearnsTheProducer() throws Exception {
     BrokerSettings withAcls =
         SETTINGS
@@ -129,7 +129,6 @@ class HeldBackLagIT {
   }
 
   @Test
-  @InLongRuns
   void oldKafkaTellsTheFigureWithoutAName() throws Exception {
     try (var older = new OlderKafka("2.1.1");
         Broker kafka = older.broker(SETTINGS)) {

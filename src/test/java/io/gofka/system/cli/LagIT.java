@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Finds and skips the record at which a group stands. Kafka's clients write, commit and judge. */
+@InLongRuns
 class LagIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =
@@ -144,7 +145,6 @@ class LagIT {
   }
 
   @Test
-  @InLongRuns
   void printedCommandsShowAndSkipTheRecordAtWhichAConsumerFails() throws Exception {
     Shell shell = new Shell(FIXTURE.bootstrap());
     KafkaClients.createTopic(admin, "orders", 2, Map.of());
@@ -168,7 +168,6 @@ class LagIT {
   }
 
   @Test
-  @InLongRuns
   void recordAfterAGapOfCompactionIsSkipped() throws Exception {
     KafkaClients.createTopic(
         admin,
@@ -197,7 +196,6 @@ class LagIT {
   }
 
   @Test
-  @InLongRuns
   void allTopicsOfAGroupAreResetAtOnce() throws Exception {
     try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of())) {
       for (String topic : List.of("left", "right")) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.TestNode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The command line with 128 MB of heap, and an input without a line end. */
 @Needs(Need.UNIX)
+@InLongRuns
 class LongInputIT {
   private static final int LARGER_THAN_THE_HEAP = 200_000_000;
 

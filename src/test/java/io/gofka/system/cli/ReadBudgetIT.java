@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * nor native access. Freeing a direct buffer then interrupts every thread, which the JVM logs as a
  * handshake.
  */
+@InLongRuns
 class ReadBudgetIT {
   private static final int RECORDS = 200;
   private static final int RECORD_BYTES = 100_000;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A broker finds its controller by a name whose address changes while the broker runs. */
 @Needs(Need.NETWORK_NAMESPACES)
+@InLongRuns
 class HostNamesIT {
   private static final String READY = " is ready for ";
   private static final String FOLLOWS = "Metadata comes from controller-1 at controller.test";
@@ -52,7 +53,6 @@ class HostNamesIT {
   }
 
   @Test
-  @InLongRuns
   void nameThatIsAddedToTheHostsFileAndThenMovesIsFound() throws Exception {
     Files.writeString(hosts, "127.0.0.1 localhost\n");
     Path broker = startBroker();

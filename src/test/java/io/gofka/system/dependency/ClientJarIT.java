@@ -15,6 +15,7 @@ import io.gofka.common.http.TestProxy;
 import io.gofka.common.http.TestSocksProxy;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.node.login.TestHttpServer;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import io.gofka.system.process.MavenJars;
@@ -158,6 +159,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void nativeCodeOfTheProjectsLz4IsUsedAlsoOnTheModulePath() throws IOException {
     String jars = path(libraries(OF_MUTINY, VERTX_5, AVRO, "lz4-java"));
     Path loaded = project.resolve("loaded.txt");
@@ -205,6 +207,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void programRunsBesideVertx4AndTheFirstMutinyOfQuarkus3() {
     String older =
         MavenJars.classPath("io.vertx:vertx-core:4.1.4", "io.smallrye.reactive:mutiny:2.1.0");
@@ -237,6 +240,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void jarFetchesTokensThroughAnHttpProxyAndThroughSocks(@TempDir Path folder) throws IOException {
     // Java would also compile a module-info.java beside the source.
     Path source = folder.resolve("TokenProject.java");

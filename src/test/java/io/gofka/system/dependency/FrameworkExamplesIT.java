@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A user copies the example for Quarkus or Spring Boot, builds it with its tests, starts the
  * packaged application, and follows the README.
  */
+@InLongRuns
 class FrameworkExamplesIT {
   private static final String BILLING = "src/main/java/com/example/Billing.java";
 
@@ -34,7 +35,6 @@ class FrameworkExamplesIT {
   }
 
   @Test
-  @InLongRuns
   void shopRunsInAnOlderQuarkus() throws IOException {
     var project = new ExampleProject("quarkus", folder);
     project.edit("pom.xml", "(?<=<quarkus.platform.version>)[^<]+", "3.27.1");
@@ -44,13 +44,11 @@ class FrameworkExamplesIT {
   }
 
   @Test
-  @InLongRuns
   void shopRunsInSpringBoot4() throws IOException {
     runInSpring(new ExampleProject("spring-boot", folder));
   }
 
   @Test
-  @InLongRuns
   void shopRunsInSpringBoot3() throws IOException {
     var project = new ExampleProject("spring-boot", folder);
     project.edit("pom.xml", "(?<=<version>)4\\.[^<]+", "3.5.16");

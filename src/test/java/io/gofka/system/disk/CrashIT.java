@@ -174,6 +174,7 @@ class CrashIT {
   }
 
   @Test
+  @InLongRuns
   void tornTailIsCutOffAndTheLogGoesOnBehindTheLastWholeBatch() throws Exception {
     try (Broker broker = Broker.create(SETTINGS)) {
       var partition = new TopicPartition("torn", 0);
@@ -200,6 +201,7 @@ class CrashIT {
   }
 
   @Test
+  @InLongRuns
   void cleanStopNeedsNoRecoveryAndKeepsGroupsTopicsAndProducers() throws Exception {
     try (Broker broker = Broker.create(SETTINGS)) {
       var partition = new TopicPartition("clean", 0);

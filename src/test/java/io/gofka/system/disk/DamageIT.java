@@ -150,6 +150,7 @@ class DamageIT {
   }
 
   @Test
+  @InLongRuns
   void rangeWithoutAGoodCopyIsNamedUntilItIsGivenUp() throws Exception {
     giveUpDamageThatIsFoundBy(GofkaProcess.jar());
   }

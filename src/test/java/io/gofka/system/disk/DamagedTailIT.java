@@ -6,7 +6,6 @@ import static io.gofka.system.disk.DamageCommands.gofka;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -29,8 +28,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Nodes are killed, and their disks lose sectors of records that were never synced. */
-@InCi
 @Needs({Need.GOFKA_AS_BROKER, Need.LINUX})
+@InLongRuns
 class DamagedTailIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final int BATCH_RECORDS = 10;
@@ -76,7 +75,6 @@ class DamagedTailIT {
     }
   }
 
-  @InLongRuns
   @Test
   void replicasThatHaveLostTheSameBatchesGoOnWithTheLongestLog() throws Exception {
     var settings =
@@ -109,7 +107,6 @@ class DamagedTailIT {
     }
   }
 
-  @InLongRuns
   @Test
   void singleNodeLosesOnlyTheOffsetsThatAreGivenUp() throws Exception {
     var settings =

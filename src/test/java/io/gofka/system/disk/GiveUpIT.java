@@ -5,7 +5,7 @@ import static io.gofka.system.disk.DamageCommands.assertHas;
 import static io.gofka.system.disk.DamageCommands.gofka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -29,8 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Both replicas lose the same records and transaction markers. */
-@InCi
 @Needs({Need.GOFKA_AS_BROKER, Need.KCAT})
+@InLongRuns
 class GiveUpIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final TopicPartition OFFSETS = new TopicPartition("__consumer_offsets", 0);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.DiskHealth;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -50,8 +49,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The disk of a leader stalls, in a cluster of three nodes. */
-@InCi
 @Needs(Need.GOFKA_AS_BROKER)
+@InLongRuns
 class HungDiskIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final BrokerSettings SETTINGS =
@@ -111,7 +110,6 @@ class HungDiskIT {
     "WRITES_HANG, */orders-0/*.log, os, false",
     "SYNCS_HANG, */orders-0/*.log, fsync, true"
   })
-  @InLongRuns
   @Needs({Need.LINUX, Need.GCC, Need.CONFLUENT_PYTHON})
   void librdkafkaReachesANewLeaderWhileCallsStall(
       Stall stall, String files, String durability, boolean atController, @TempDir Path folder)

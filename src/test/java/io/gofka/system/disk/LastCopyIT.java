@@ -69,6 +69,7 @@ class LastCopyIT {
   }
 
   @Test
+  @InLongRuns
   void twoNodesServeEverythingWithDefaultSettingsToo() throws Exception {
     loseDiskWhileAllAreKilled(DEFAULTS);
   }
@@ -98,6 +99,7 @@ class LastCopyIT {
   }
 
   @Test
+  @InLongRuns
   void lastLeaderWithoutItsFolderCopiesFromTheOtherReplicas() throws Exception {
     try (Cluster cluster = Cluster.combined(3, DEFAULTS)) {
       startAndFill(cluster, List.of(1, 2, 3));
@@ -128,6 +130,7 @@ class LastCopyIT {
   }
 
   @Test
+  @InLongRuns
   void wholeReplicaLeadsInPlaceOfALastLeaderWithARemovedOrCutSegment() throws Exception {
     try (Cluster cluster = Cluster.combined(3, DEFAULTS)) {
       startAndFill(cluster, List.of(1, 2, 3));
@@ -199,6 +202,7 @@ class LastCopyIT {
   }
 
   @Test
+  @InLongRuns
   void topicThatIsNewerThanTheLossOfALogDirectoryWorksAfterARestart(@TempDir Path disks)
       throws Exception {
     Path gone = disks.resolve("gone");
@@ -242,6 +246,7 @@ class LastCopyIT {
   }
 
   @Test
+  @InLongRuns
   void clusterWithABrokerOfTheLastReleaseElectsNoOutdatedOrEmptyReplica() throws Exception {
     killAllWithOneNodeOfTheLastRelease(101);
   }

@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Test;
  * Moves between two log directories, one of them a small file system that fills up and is freed. It
  * needs a tmpfs, which only root can mount; otherwise what needs it is skipped.
  */
+@InLongRuns
 class LogDirectoriesIT {
   private static final int BROKER = 1;
   private static final int VALUE_BYTES = 64 * 1024;
@@ -285,7 +286,6 @@ class LogDirectoriesIT {
         assertThrows(ExecutionException.class, unknown::get).getCause());
   }
 
-  @InLongRuns
   @Test
   void toolMovesAPartitionAtTheRateItIsGiven() throws Exception {
     var partition = new TopicPartition("throttled", 0);

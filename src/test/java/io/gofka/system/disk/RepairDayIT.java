@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.disk.Stamp;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * Node 3 is stopped for a repair, and then the other nodes lose their power. With {@code
  * -Dgofka.peer=kafka}, Apache Kafka shows that it needs no node 3 either.
  */
+@InLongRuns
 class RepairDayIT {
   /** With this session timeout, an election would await node 3 for longer than the test. */
   private static final BrokerSettings SETTINGS =

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.support.Alone;
 import io.gofka.support.Amount;
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
  */
 @Needs(Need.GOFKA_AS_BROKER)
 @Alone
+@InLongRuns
 class StalledDiskIT {
   /** The session in the long run. In CI, the session never expires and heartbeats are counted. */
   private static final int SESSION_MS = 6_000;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Runs compose files with Docker Compose: the files in docker/, and a file for Kafka's image. */
 @Needs({Need.CONTAINERS, Need.COMPOSE, Need.KCAT})
 @Alone
+@InLongRuns
 class ComposeIT {
   private static final String CLUSTER = "docker/compose.cluster.yaml";
   private static final String TIERED = "docker/compose.tiered.yaml";
@@ -60,7 +61,6 @@ class ComposeIT {
     }
   }
 
-  @InLongRuns
   @Test
   void singleNodeServesThisMachineAndKeepsItsRecords() throws IOException {
     try (var compose = new Compose(engine, "docker/compose.yaml")) {
@@ -73,7 +73,6 @@ class ComposeIT {
     }
   }
 
-  @InLongRuns
   @Test
   void clusterOfTheMakefileLosesNoOrderWhenContainersAreKilled() throws IOException {
     try (var compose = new Compose(engine, CLUSTER)) {
@@ -124,7 +123,6 @@ class ComposeIT {
         () -> orders(consumer).headSet(last, true).size() == last);
   }
 
-  @InLongRuns
   @Test
   void clusterWithABucketUploadsWhatItsProducerWrites() throws IOException {
     ComposeFile file = ComposeFile.read("compose.tiered.yaml");

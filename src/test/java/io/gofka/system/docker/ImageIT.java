@@ -158,6 +158,7 @@ class ImageIT {
   }
 
   @Test
+  @InLongRuns
   void nodeWithoutAQuorumIsNotHealthy() throws IOException {
     Container node =
         engine.run(
@@ -233,6 +234,7 @@ class ImageIT {
   }
 
   @Test
+  @InLongRuns
   void jarHasTheNativeLibrariesForArm64() throws IOException {
     Path folder = TestFolders.create("arm64");
     String jar = GofkaProcess.jar().toString();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Starts the image with the three Kafka classes of Testcontainers, in a program of its own. */
 @Needs(Need.CONTAINERS)
+@InLongRuns
 class WithTestcontainersIT {
 
   @Test
@@ -23,7 +24,6 @@ class WithTestcontainersIT {
     startsTheImage("org.testcontainers:testcontainers-kafka:2.0.5");
   }
 
-  @InLongRuns
   @Test
   void eachKafkaClassOfVersionOneStartsTheImage() throws IOException {
     startsTheImage("org.testcontainers:kafka:1.21.4");

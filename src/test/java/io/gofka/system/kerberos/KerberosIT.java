@@ -218,6 +218,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void clientsLogInAgainOnTheSameConnection() throws Exception {
     try (Admin admin = kafkaAdmin(SHORT_PORT, ann());
         Gofka client = client(SHORT_PORT, ann())) {
@@ -240,6 +241,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void bareMessagesLogInOnce() throws Exception {
     byte[] first;
     try (BareLogin honest = new BareLogin(PORT)) {
@@ -259,6 +261,7 @@ class KerberosIT {
   /** librdkafka on Windows ends the name with a NUL. */
   @ParameterizedTest
   @CsvSource({"admin@SHOP.TEST,other-id", "Ann@SHOP.TEST#,id-with-nul"})
+  @InLongRuns
   void userIsTheTicketsPrincipalWhateverTheAuthorizationId(String id, String topic)
       throws Exception {
     try (BareLogin login = new BareLogin(PORT)) {
@@ -270,6 +273,7 @@ class KerberosIT {
 
   @Test
   @Needs(Need.KAFKA_PYTHON)
+  @InLongRuns
   void kafkaPythonLogsInWithTheServiceAsItsAuthorizationId() {
     String program =
         """
@@ -287,6 +291,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void clientIsToldItsWrongNameOrKey() {
     Path outdated = kdc.add("cy");
     kdc.newKey("cy", "current.keytab");
@@ -305,6 +310,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void bothSidesAreToldOfAnotherServiceAndOfAPrincipalWithoutRule() {
     kdc.add("web/localhost");
     String otherService =
@@ -323,6 +329,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void bothSidesAreToldOfAWrongClock() {
     try (Kdc ahead = kdc.withClockAhead(3_600)) {
       assertTold(
@@ -339,6 +346,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void nodeTakesItsNewKeyWhileItRuns() throws IOException {
     try (Gofka running = client(SHORT_PORT, login(jaas("ida", kdc.add("ida"))))) {
       assertServed(running);
@@ -374,6 +382,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void ticketsAreRenewedWhileNoConnectionLogsIn() {
     Map<String, String> early =
         Map.of(
@@ -396,6 +405,7 @@ class KerberosIT {
 
   /** The monotonic clock stands still while a machine sleeps, and its tickets expire. */
   @Test
+  @InLongRuns
   void ticketThatHasExpiredUnnoticedIsReplaced() {
     Path keytab = kdc.add("gil");
     kdc.admin("modprinc", "-maxlife", "3s", "gil");
@@ -430,6 +440,7 @@ class KerberosIT {
   /** A new ticket-granting ticket would need the KDC, for the logins at all other brokers too. */
   @ParameterizedTest
   @CsvSource({"kafka, no rule gives a user's name", "bus, the KDC doesn't know bus/localhost"})
+  @InLongRuns
   void failureAtOneBrokerCostsNoTicketGrantingTicket(String service, String told)
       throws IOException {
     String principal = "hal/" + service;
@@ -466,6 +477,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void silentKdcDelaysOnlyClientsWithoutATicket() {
     Map<String, String> password =
         Map.of(
@@ -563,6 +575,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void nodeWithoutItsKeyDoesNotStart() {
     try (TestIssuer issuer = new TestIssuer()) {
       Path config =
@@ -587,6 +600,7 @@ class KerberosIT {
   }
 
   @Test
+  @InLongRuns
   void nodeAndClientWithPasswordsLoadNoClassOfKerberos() throws IOException {
     Path ofNode = kdc.write("node-classes", "");
     Path ofClient = kdc.write("client-classes", "");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * "restricted". All releases stay in one namespace. No pod runs, so Helm leaves the hooks out.
  */
 @Needs({Need.KUBERNETES, Need.HELM})
+@InLongRuns
 class ChartInstallIT {
   /**
    * Kubernetes chooses node ports above this port. The releases share a cluster, so their fixed

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Helm installs and changes the chart, and its pods, hooks and tests run as containers. */
 @Needs({Need.NETWORK_NAMESPACES, Need.PODMAN, Need.KUBERNETES, Need.HELM})
+@InLongRuns
 class ChartPodsIT {
   private static final String PLAIN = "bootstrap.servers=gofka.orders.svc:9092";
 
@@ -176,7 +177,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void onlyAnUpgradeShortensARetention() {
     kubernetes.helm(upgrade("gofka", retention("2d", 24)));
     kubernetes.helm(upgrade("gofka", retention("30d", 24)));
@@ -190,7 +190,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void brokersGetTheirShareWhenTheyJoinAndWhenARollbackBringsThemBack() throws IOException {
     kubernetes.helm(upgrade("gofka", BALANCES_AT_ONCE));
     try (var load = new PodLoad(kubernetes, PLAIN)) {
@@ -214,7 +213,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void refusedOrHalfDoneRemovalKeepsAllPodsAndIsUndoneByARollback() throws IOException {
     kubernetes.helm(upgrade("gofka", count(5)));
     try (var load = new PodLoad(kubernetes, PLAIN)) {
@@ -264,7 +262,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void renderedChartKeepsItsSecretsAndShrinksOnlyAfterTheRemoval() throws IOException {
     // Argo CD runs the hook for upgrades also before anything is installed.
     runFirstHookAlone(Chart.SECURED);
@@ -288,7 +285,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void runningClusterSwitchesTlsOnWithoutLosingARecord() throws IOException {
     kubernetes.helm(upgrade("gofka", "{}"));
     kubernetes.createCertificate("gofka.orders.svc", "*.gofka-nodes.orders.svc");
@@ -308,7 +304,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void reinstallKeepsRecordsAndSecretsAndCanSwitchTlsOn() {
     String separate = "controllers: {separate: true}\n";
     kubernetes.helm(upgrade("gofka", separate));
@@ -350,7 +345,6 @@ class ChartPodsIT {
   }
 
   @Test
-  @InLongRuns
   void twoReleasesInANamespaceAreTwoClustersWhoseRegistriesTakeSchemas() {
     kubernetes.helm(upgrade("gofka", "{}"));
     kubernetes.helm(upgrade("blue", count(1) + "controllers: {count: 1}"));

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Runs the commands of "Fail back" in docs/mirror.md. Kafka's clients write and judge. */
+@InLongRuns
 class FailbackIT {
   private static final Pattern COMMAND =
       Pattern.compile("(?m)^(old|standby)\\$ (.*)\n((?:(?!\\w+\\$ |```).*\n)*)");
@@ -111,7 +112,6 @@ class FailbackIT {
   }
 
   @Test
-  @InLongRuns
   void recordsComeBackAfterTheStepsInAWrongOrder() throws Exception {
     failOver();
     var shell = new Shell(old.bootstrap());
@@ -133,7 +133,6 @@ class FailbackIT {
   }
 
   @Test
-  @InLongRuns
   void noRecordIsDoubledByAKilledRunOrByRunsInBothDirections() throws Exception {
     failOver();
     var shell = new Shell(old.bootstrap());
@@ -155,7 +154,6 @@ class FailbackIT {
   }
 
   @Test
-  @InLongRuns
   void changesWhileTheCommandAsksAreNeitherOverwrittenNorMissed() throws Throwable {
     failOver();
     old.send(Map.of(), "customers", 4_500); // Three transactions.
@@ -184,7 +182,6 @@ class FailbackIT {
   }
 
   @Test
-  @InLongRuns
   void noKeyComesBackWhoseTombstoneHasExpired() throws Exception {
     old.createTopic("customers", 1, COMPACTED);
     try (var atOld = old.producer(Map.of())) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Group offsets and ACLs arrive in a cluster whose only listener needs a login. */
+@InLongRuns
 class GroupsAndAclsIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final String AUTHORIZER =
@@ -90,7 +91,6 @@ class GroupsAndAclsIT {
   }
 
   @Test
-  @InLongRuns
   void anotherBrokerTakesOverFromAKilledManagerAndCopiesThousandsOfGroups() throws Exception {
     BrokerSettings node =
         secured(BrokerSettings.ofCluster("mirror-groups", "256m"))

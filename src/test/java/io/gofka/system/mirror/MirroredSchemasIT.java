@@ -28,6 +28,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** The built-in registry on a mirrored {@code _schemas}. */
+@InLongRuns
 class MirroredSchemasIT {
   private static final String TOPIC = "_schemas";
 
@@ -57,7 +58,6 @@ class MirroredSchemasIT {
   }
 
   @Test
-  @InLongRuns
   void topicOfAnotherRegistryReplacesOursIsCopiedAgainAndPromoted() throws Exception {
     var source = MirrorFixture.SOURCE.with("log.cleaner.backoff.ms", "100");
     try (var both =

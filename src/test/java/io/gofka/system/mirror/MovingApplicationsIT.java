@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
  * Unmodified frameworks and workers stop at Apache Kafka, and go on at Gofka after a planned
  * promotion.
  */
+@InLongRuns
 class MovingApplicationsIT {
   private static final TopicPartition WORDS =
       new TopicPartition("shop-" + StreamsApplication.WORDS, 0);
@@ -71,7 +72,6 @@ class MovingApplicationsIT {
   }
 
   @Test
-  @InLongRuns
   void streamsGoOnWithTheProtocolForStreams() throws Exception {
     moveStreams("streams");
   }
@@ -128,7 +128,6 @@ class MovingApplicationsIT {
 
   /** The connectors, the source's position and the sink's offsets are in the cluster only. */
   @Test
-  @InLongRuns
   void connectCopiesEachLineOnce() throws Exception {
     try (var files = new ConnectFiles()) {
       fixture.create("old");

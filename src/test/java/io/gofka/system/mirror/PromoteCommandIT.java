@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.ShareQueue;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** {@code gofka mirror promote} between two single nodes. The last test kills the source. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@InLongRuns
 class PromoteCommandIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
   private static final TopicPartition VIEWS = new TopicPartition("views", 0);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.mirror.Side.Seen;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Apache Kafka behind a {@link ReformingProxy}: the same records, in new batches for each fetch.
  */
+@InLongRuns
 class ReformingSourceIT {
   private static final List<String> TOPICS = List.of("orders", "payments", "replaced", "table");
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror logs in with OAuth and a referenced key, and with AWS IAM. All secrets have "hush". */
+@InLongRuns
 class SourceLoginIT {
   private static final String KAFKA = "org.apache.kafka.common.security.";
   private static final String BEARER = KAFKA + "oauthbearer.OAuthBearerLoginModule required";
@@ -63,7 +64,6 @@ class SourceLoginIT {
   }
 
   @Test
-  @InLongRuns
   void recordsAreCopiedFromGofkaWhileTokensExpire() throws Exception {
     copyWithOAuth(GofkaProcess::new);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Connections above a limit, which is altered while the broker runs. */
+@InLongRuns
 class ConnectionLimitsIT {
   private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
   private static final int SILENT_MS = 500;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Volumes and clusters as people have them for Kafka's images. */
 @Needs(Need.NETWORK_NAMESPACES)
+@InLongRuns
 class KafkaSetUpsIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final List<String> VALUES = KafkaClients.values("order-", 100);
@@ -114,7 +115,6 @@ class KafkaSetUpsIT {
     assertAllAreAt(1);
   }
 
-  @InLongRuns
   @Test
   void logDirectoryHoldsAllThatANewContainerNeeds() throws Exception {
     Map<String, String> variables = single("KAFKA_LOG_DIRS=/var/lib/logs");
@@ -165,7 +165,6 @@ class KafkaSetUpsIT {
     assertAllAreAt(2);
   }
 
-  @InLongRuns
   @Test
   void brokersFindTheOnlyControllerWhetherItIsABrokerOrNot() throws Exception {
     for (String roles : List.of("controller", "broker,controller")) {
@@ -182,7 +181,6 @@ class KafkaSetUpsIT {
     }
   }
 
-  @InLongRuns
   @Test
   void controllersWhoseNamesAreSpeltInTwoWaysFormAQuorum() throws Exception {
     List<ForkedProcess> nodes = new ArrayList<>();

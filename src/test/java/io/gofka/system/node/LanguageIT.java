@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a node stores doesn't depend on the language of the machine on which it was written. */
 @Needs(Need.GOFKA_AS_BROKER)
+@InLongRuns
 class LanguageIT {
 
   /** Four that have digits of their own, and one whose small i has another capital. */
@@ -71,7 +72,6 @@ class LanguageIT {
     return "127.0.0.1:" + port;
   }
 
-  @InLongRuns
   @Test
   void nodeGoesOnInAnyLanguage() throws Exception {
     for (List<String> language : LANGUAGES) {

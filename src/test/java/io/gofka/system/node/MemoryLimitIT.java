@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * has three log shards on every machine.
  */
 @Needs({Need.LINUX, Need.GOFKA_AS_BROKER})
+@InLongRuns
 class MemoryLimitIT {
   private static final int MB = 1 << 20;
   private static final int PARTITIONS = 64;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -43,8 +42,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with a limit of 1,024 open files. */
-@InCi
 @Needs({Need.GOFKA_AS_BROKER, Need.LINUX})
+@InLongRuns
 class OpenFilesIT {
   private static final int MAX_FILES = 1_024;
   private static final List<Compression> NATIVE_CODECS =
@@ -132,7 +131,6 @@ class OpenFilesIT {
     }
   }
 
-  @InLongRuns
   @Test
   void nodeWritesToMorePartitionsThanItMayOpenFiles() throws Exception {
     int partitions = 1_200;
@@ -149,7 +147,6 @@ class OpenFilesIT {
     }
   }
 
-  @InLongRuns
   @Needs(Need.KCAT)
   @ParameterizedTest
   @ValueSource(strings = {"zstd", "snappy"})

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archive with a Java runtime, the wheel and the package for npm, as users install them. */
 @Needs({Need.LINUX, Need.PACKAGE_EXAMPLES, Need.JQ})
+@InLongRuns
 class PackagesIT {
   private static final String OF_ARCHIVE = "archive/bin/gofka";
   private static final String OF_WHEEL = "venv/bin/gofka";
@@ -61,14 +62,12 @@ class PackagesIT {
     assertTrue(report.contains(" pass 1") && report.contains("Tests  1 passed"), report);
   }
 
-  @InLongRuns
   @Test
   void pythonApiPassesOnOptionsAndErrors() {
     String report = packages.out(PYTEST + "test_api.py");
     assertTrue(report.contains(" 4 passed"), report);
   }
 
-  @InLongRuns
   @Test
   void nodeApiPassesOnOptionsAndErrors() {
     String report = packages.out("cd project; node api.mjs");
@@ -115,7 +114,6 @@ class PackagesIT {
     }
   }
 
-  @InLongRuns
   @Test
   void runnerThatClosesItsClusterGetsAClassDataArchiveForItsNextRun() throws IOException {
     Path cache = packages.folder().resolve("cache of a runner");
@@ -181,7 +179,6 @@ class PackagesIT {
     assertFalse(Pattern.compile("dll|dylib|s390x|freebsd").matcher(libraries).find(), libraries);
   }
 
-  @InLongRuns
   @ParameterizedTest
   @ValueSource(strings = {OF_ARCHIVE, OF_WHEEL, OF_NPM})
   @Needs(Need.MOUNTS)
@@ -205,7 +202,6 @@ class PackagesIT {
     }
   }
 
-  @InLongRuns
   @Test
   @Needs(Need.GO)
   void goExampleOfTheGuidePasses() throws IOException {
@@ -232,7 +228,6 @@ class PackagesIT {
   }
 
   /** Without {@code --quick}, the script fails for a wheel above that limit. */
-  @InLongRuns
   @Test
   void wheelOfAReleaseIsBelowTheLimitOfPypi() {
     String sizes = packages.pack("--output release");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prometheus watches a cluster with the alert rules and the Grafana dashboard of conf/. */
+@InLongRuns
 class PrometheusIT {
   private static final Path RULES = Path.of("conf/prometheus-alerts.yaml");
   private static final Path DASHBOARD = Path.of("conf/grafana-dashboard.json");

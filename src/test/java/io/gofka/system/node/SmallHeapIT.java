@@ -38,6 +38,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 /** More producers, groups and transactional ids than the heap could hold. */
+@InLongRuns
 class SmallHeapIT {
   private static final String TOPIC = "orders";
   private static final int PARTITIONS = 100;
@@ -106,12 +107,10 @@ class SmallHeapIT {
   }
 
   @Test
-  @InLongRuns
   void nodeServesThemAlsoAfterACrashAndAStop() throws Exception {
     writeAndRestart("64m", 2_500);
   }
 
-  @InLongRuns
   @Test
   void tenThousandProducersFitInto256Megabytes() throws Exception {
     writeAndRestart("256m", 10_000);
@@ -238,7 +237,6 @@ class SmallHeapIT {
     }
   }
 
-  @InLongRuns
   @Test
   void shareFetchWithPartitionsThatDoNotExistLeavesTheNodeServing() throws Exception {
     try (GofkaProcess broker = broker("64m")) {

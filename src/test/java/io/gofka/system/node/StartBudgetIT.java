@@ -3,6 +3,7 @@ package io.gofka.system.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.GofkaProcess;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Most of a node's start is the loading of classes, and the first run of their code. */
+@InLongRuns
 class StartBudgetIT {
   /** Without lambdas, and without the JDK's classes, which differ between its versions. */
   private static final int MAX_CLASSES = 2_200;

@@ -17,6 +17,7 @@ import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Topic;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which records our own client gives up, and what becomes of their dead letters. */
+@InLongRuns
 class ClientDeadLettersIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =

@@ -20,6 +20,7 @@ import io.gofka.client.group.Subscription;
 import io.gofka.common.TopicPartition;
 import io.gofka.support.Amount;
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestLoop;
 import io.gofka.system.ClientMember;
 import io.gofka.system.GroupShare;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups of the reactive client's members, alone and together with those of Kafka's client. */
+@InLongRuns
 class ClientGroupsIT {
   private static final String ASSIGNORS = "org.apache.kafka.clients.consumer.";
   private static final int MANY = Amount.of(100, 1_000);

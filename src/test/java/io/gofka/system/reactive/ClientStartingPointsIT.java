@@ -14,6 +14,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the consumers and readers of our own client begin, while topics come, grow and go. */
+@InLongRuns
 class ClientStartingPointsIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =

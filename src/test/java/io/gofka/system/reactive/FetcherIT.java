@@ -15,6 +15,7 @@ import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.HostPort;
 import io.gofka.common.TopicPartition;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestLoop;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.BrokerFixture;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The parts under the client's readers, against a broker. */
+@InLongRuns
 class FetcherIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("fetcher"));

@@ -24,6 +24,7 @@ import io.gofka.client.OpenTelemetryTracing;
 import io.gofka.client.Topic;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.Streams;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.micrometer.core.instrument.Meter;
@@ -74,6 +75,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Client and Streams with a registry for Prometheus and the SDK of OpenTelemetry. */
+@InLongRuns
 class InstrumentationIT {
   private static final String TRACE = "1234567890abcdef1234567890abcdef";
   private static final String PARENT = "00000000000000aa";

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Transactions of the reactive client. {@code -Dgofka.transaction.version=1} lowers the feature
  * first, for the older protocol.
  */
+@InLongRuns
 class ReactiveTransactionsIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =
@@ -213,7 +214,6 @@ class ReactiveTransactionsIT {
   }
 
   @Test
-  @InLongRuns
   void transactionThatTakesTooLongIsAbortedAndTheIdStaysUsable() throws Exception {
     try (Gofka hasty = connect(Map.of("transaction.timeout.ms", 10_000))) {
       var late =
@@ -229,7 +229,6 @@ class ReactiveTransactionsIT {
   }
 
   @Test
-  @InLongRuns
   void timeoutAboveTheBrokersLimitStopsTheConsumerWithTheRemedy() {
     try (Gofka slow = connect(Map.of("transaction.timeout.ms", Integer.MAX_VALUE))) {
       RunningConsumer consumer =
@@ -272,7 +271,6 @@ class ReactiveTransactionsIT {
   }
 
   @Test
-  @InLongRuns
   void membersThatComeAndGoWriteEachOutputOnce() {
     var written = new AtomicInteger();
     try (Gofka client = connect(Map.of("heartbeat.interval.ms", 100))) {

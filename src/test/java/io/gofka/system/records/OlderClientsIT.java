@@ -4,6 +4,7 @@ import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.clients.OlderClient;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of the 2.x and 3.x lines, each with the libraries of its day. */
+@InLongRuns
 class OlderClientsIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.GofkaCommand;
 import io.gofka.cli.ServerRunner;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
@@ -220,6 +221,7 @@ class BalanceIT {
   }
 
   @Test
+  @InLongRuns
   void movesOfKafkasAdminClientAreCarriedOutAndCancelled() throws Exception {
     TopicPartition first = new TopicPartition(TOPIC, 0);
     TopicPartition second = new TopicPartition(TOPIC, 1);

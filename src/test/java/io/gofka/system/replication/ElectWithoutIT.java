@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An operator follows the doctor while a partition waits for its only in-sync replica. */
+@InLongRuns
 class ElectWithoutIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final List<String> ON_BOTH = KafkaClients.values("both-", 300);
@@ -45,7 +46,6 @@ class ElectWithoutIT {
   }
 
   @Test
-  @InCi
   void doctorsCommandGoesOnWithoutTheNodeWhoseRecordsAreThenSetAside() throws Exception {
     stopTheOnlyInSyncReplica();
 

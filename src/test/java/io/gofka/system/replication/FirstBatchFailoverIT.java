@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * A frozen leader has the first batch of Kafka's producer, and the second batch goes to the new
  * leader. If the new leader took the second batch, it would refuse the first batch for good.
  */
+@InLongRuns
 class FirstBatchFailoverIT {
   private static final int OLD_LEADER = Cluster.FIRST_BROKER_ID;
   private static final int NEW_LEADER = OLD_LEADER + 1;

@@ -3,7 +3,6 @@ package io.gofka.system.replication;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
@@ -35,7 +34,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** Crashes that lose no file leave no {@code -stray} folder. */
-@InCi
+@InLongRuns
 class KeptFoldersIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("kept-folders", "256m")
@@ -63,7 +62,6 @@ class KeptFoldersIT {
 
   /** The old logs take 55 % of the disk, and so do the new logs. */
   @Test
-  @InLongRuns
   @SuppressWarnings("try") // The disk only has to be mounted.
   void itsDiskNeedsNoRoomForTheOldLogs() throws Exception {
     int diskBytes = 256 << 20;
@@ -103,7 +101,6 @@ class KeptFoldersIT {
 
   /** The elections wait only some seconds, so the JVM of node 1 starts in advance. */
   @Test
-  @InLongRuns
   void leaderThatStartsAMomentAfterTheOthersLeadsWithItsLongerLog() throws Exception {
     try (Cluster three = Cluster.combined(3, SETTINGS)) {
       cluster = three;

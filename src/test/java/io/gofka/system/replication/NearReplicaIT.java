@@ -3,6 +3,7 @@ package io.gofka.system.replication;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * when it is gone. Each of three nodes stands in a rack of its own. {@code -Dgofka.peer=kafka} asks
  * Apache Kafka the same.
  */
+@InLongRuns
 class NearReplicaIT {
   private static final int NODES = 3;
   private static final TopicPartition PARTITION = new TopicPartition("near", 0);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** {@code gofka cluster remove} on real nodes, with Kafka's clients. */
+@InLongRuns
 class RemoveNodeIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("remove-node", "256m")
@@ -200,7 +201,6 @@ class RemoveNodeIT {
   }
 
   @Test
-  @InLongRuns
   void brokerIsRemovedAfterCtrlCAndComesBackCordoned() throws Exception {
     start(Cluster.separate(2, 2, SETTINGS));
     createBulk(102);
@@ -231,7 +231,6 @@ class RemoveNodeIT {
   }
 
   @Test
-  @InLongRuns
   void nodeThatWasFrozenStaysOutAndANodeThatWasDeadJoinsCordoned() throws Exception {
     start(Cluster.combined(3, SETTINGS));
     bootstrap = cluster.node(1).bootstrap();
@@ -261,7 +260,6 @@ class RemoveNodeIT {
   }
 
   @Test
-  @InLongRuns
   void runningBrokerOfApacheKafkaIsRemoved() throws Exception {
     start(
         Cluster.separate(

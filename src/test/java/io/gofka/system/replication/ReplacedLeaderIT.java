@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.support.Amount;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -41,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients still reach a leader that other nodes have replaced. */
-@InCi
 @Needs({Need.GOFKA_AS_BROKER, Need.NETWORK_NAMESPACES})
+@InLongRuns
 class ReplacedLeaderIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -154,7 +153,6 @@ class ReplacedLeaderIT {
   }
 
   @Test
-  @InLongRuns
   @Needs(Need.CONFLUENT_PYTHON)
   void librdkafkaLeavesALeaderThatHearsNoOtherNode() throws Exception {
     try (var network = NetworkNamespaces.create(3);
@@ -182,7 +180,6 @@ class ReplacedLeaderIT {
 
   @ParameterizedTest
   @EnumSource
-  @InLongRuns
   @Needs(Need.CONFLUENT_PYTHON)
   void librdkafkaWritesEachRecordOnceWhileItsLeaderIsHalfCutOff(Fault fault) throws Exception {
     try (var network = NetworkNamespaces.create(3);
@@ -244,7 +241,6 @@ class ReplacedLeaderIT {
   }
 
   @Test
-  @InLongRuns
   void lastRunningBrokerKeepsItsClients() throws Exception {
     try (var cluster = Cluster.combined(3, settings("survivor"))) {
       cluster.start();

@@ -3,6 +3,7 @@ package io.gofka.system.replication;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 /** What a broker does with its logs when the cluster has gone on without it. */
+@InLongRuns
 class ReturningBrokerIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("returning-broker", "256m")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.ReplicatedLoad;
 import io.gofka.system.browser.Browser;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the broker that decides is killed. The brokers have an authorizer, so the balancer needs its own
  * rights.
  */
+@InLongRuns
 class SelfBalancingIT {
   private static final String TOPIC = "load";
   private static final ConfigResource ALL_BROKERS =

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.ApacheKafkaProcess;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka set-aside} from the jar, with nodes from the jar and Kafka's clients. */
-@InCi
+@InLongRuns
 class SetAsideIT {
   private static final int FIRST = Cluster.FIRST_BROKER_ID;
   private static final int SECOND = FIRST + 1;
@@ -106,7 +105,6 @@ class SetAsideIT {
     produceAgainWhatIsSetAsideBy(GofkaProcess.jar());
   }
 
-  @InLongRuns
   @Test
   void recordsThatTheLastReleaseHasSetAsideAreProducedAgainAfterAnUpgrade() throws Exception {
     produceAgainWhatIsSetAsideBy(EarlierRelease.LATEST.jar());
@@ -180,7 +178,6 @@ class SetAsideIT {
     }
   }
 
-  @InLongRuns
   @Test
   void brokerThatCannotListItsFoldersIsNamed() throws Exception {
     try (var kafka = new ApacheKafkaProcess(BrokerSettings.named("set-aside-kafka"))) {

@@ -22,6 +22,7 @@ import io.gofka.client.ProtobufCodec;
 import io.gofka.client.SchemaRegistry;
 import io.gofka.client.Topic;
 import io.gofka.schema.WireFormat;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
  * incompatible change.
  */
 @Needs(Need.SCHEMA_CLIENTS)
+@InLongRuns
 class SchemaClientsIT {
   private static final String ITEM = "thé";
   private static final int ROUNDS = 3;

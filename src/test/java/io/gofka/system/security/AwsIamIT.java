@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands with the client file of Amazon MSK, at a stand-in. All secrets have "hush". */
+@InLongRuns
 class AwsIamIT {
   @TempDir Path folder;
 
@@ -92,7 +93,6 @@ class AwsIamIT {
   }
 
   @Test
-  @InLongRuns
   void dashboardBackupDoctorAndProfilesLogIn() throws Exception {
     String role = "awsRoleArn=\"arn:aws:iam::123456789012:role/ops\"";
     for (var login : List.of(MskStandIn.iam(role), MskStandIn.iamBearer(role))) {
@@ -111,7 +111,6 @@ class AwsIamIT {
   }
 
   @Test
-  @InLongRuns
   void refusalsSayWhy() throws Exception {
     String wrong = file(MskStandIn.iam("awsProfileName=wrong"));
     assertPrints(1, "Access denied", "topics", wrong);

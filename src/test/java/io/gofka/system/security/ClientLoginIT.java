@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Client and command line log in over TLS, with credentials that change while records flow. */
+@InLongRuns
 class ClientLoginIT {
   private static final String KAFKA = "org.apache.kafka.common.security.";
   private static final String BEARER = KAFKA + "oauthbearer.OAuthBearerLoginModule required";
@@ -125,14 +126,12 @@ class ClientLoginIT {
   }
 
   @Test
-  @InLongRuns
   void everythingRotatesAtGofka() {
     start(GofkaProcess::new);
     rotateEverything();
   }
 
   @Test
-  @InLongRuns
   void everythingRotatesAtApacheKafka() throws IOException {
     start(ApacheKafkaProcess::new);
     rotateEverything();

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka login} at a real provider with a private CA, and the commands that follow it. */
 @Needs(Need.IDENTITY_PROVIDER)
+@InLongRuns
 class DeviceLoginIT {
   private static final String RENEWAL = "refresh_token";
 
@@ -215,7 +216,6 @@ class DeviceLoginIT {
   }
 
   @Test
-  @InLongRuns
   void failuresAreToldInASentence() throws Exception {
     startNodeAndProvider();
     addProfile("untrusting", "");
@@ -249,7 +249,6 @@ class DeviceLoginIT {
   }
 
   @Test
-  @InLongRuns
   void plainPageWithoutALoginServesACommandThatHasAToken() throws IOException {
     Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 page.example\n");
     Path token = Files.writeString(home.resolve("token"), "a.b.c");
@@ -263,7 +262,6 @@ class DeviceLoginIT {
   }
 
   @Test
-  @InLongRuns
   void groupMemberEndsWithTheReasonWhenItsLoginHasEnded() throws Exception {
     shortenSessionsAtNextStart();
     startNodeAndProvider();
@@ -283,7 +281,6 @@ class DeviceLoginIT {
   }
 
   @Test
-  @InLongRuns
   void bundleHasNoTokenAndARemovedProfileLeavesNothing() throws Exception {
     startNodeAndProvider();
     logIn("alice");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** The HTTP server of a node on a host of its own, open at all addresses as in the image. */
 @Needs(Need.NETWORK_NAMESPACES)
+@InLongRuns
 class PageFromOtherHostsIT {
   private static final String BASIC =
       "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
@@ -118,7 +119,6 @@ class PageFromOtherHostsIT {
   }
 
   @Test
-  @InLongRuns
   void passwordsAreTakenBehindAProxy() throws Exception {
     start(Map.of("HTTP_BEHIND_PROXY", "true", "HTTP_METRICS_LOGIN", "true"));
     assertEquals(200, send(login()).statusCode());
@@ -129,7 +129,6 @@ class PageFromOtherHostsIT {
   }
 
   @Test
-  @InLongRuns
   void commandLineLogsInOnlyOverLoopback() {
     start(Map.of("CHAOS_ENABLED", "true", "CHAOS_USERS", "ann"));
     var login = Map.of("GOFKA_USER", "ann", "GOFKA_PASSWORD", "secret");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node and the command line reach their identity provider while a proxy is set. */
+@InLongRuns
 class ProviderProxyIT {
   private static final String HOST = "login.test";
 
@@ -64,21 +65,18 @@ class ProviderProxyIT {
   }
 
   @Test
-  @InLongRuns
   void nodeAndCommandsFollowTheProperties() throws IOException {
     setProperties();
     assertAllLogins("");
   }
 
   @Test
-  @InLongRuns
   void nodeAndCommandsFollowTheVariable() throws IOException {
     setVariable();
     assertAllLogins("");
   }
 
   @Test
-  @InLongRuns
   void nodeAndCommandsPassASilentProxy() throws IOException {
     proxy.mode = TestProxy.Mode.SILENT;
     setProperties();
@@ -86,7 +84,6 @@ class ProviderProxyIT {
   }
 
   @Test
-  @InLongRuns
   void nodeAndCommandsPassTheBucketsVariable() throws IOException {
     proxy.mode = TestProxy.Mode.REFUSE;
     setVariable();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.function.Executable;
  * leaders and a member are killed. Apache Kafka is the control: there, the same check must find
  * jobs out of order.
  */
+@InLongRuns
 class KeyOrderIT {
   private static final BrokerSettings NODE =
       ShareQueue.quick(BrokerSettings.ofCluster("key-order", "256m"))
@@ -86,7 +87,6 @@ class KeyOrderIT {
   }
 
   @Test
-  @InLongRuns
   void apacheKafkaReordersTheSameJobs() throws Throwable {
     start(Cluster.combined(NODES, NODE, ApacheKafkaProcess::new));
     int jobs = doAllJobs(this::killLeader);
@@ -94,7 +94,6 @@ class KeyOrderIT {
   }
 
   @Test
-  @InLongRuns
   void eachKeyStaysInOrderWhenMembersLeadersAndAllNodesAreKilled() throws Throwable {
     assertOrderHolds(this::killLeadersMembersAndAllNodes);
   }

@@ -38,6 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** The APIs of the share coordinator. Gofka and Apache Kafka must give the same answers. */
+@InLongRuns
 class ShareStateIT {
   private static final String GROUP = "workers";
   private static final byte SHARE_KEY_TYPE = 2;
@@ -52,7 +53,6 @@ class ShareStateIT {
     }
   }
 
-  @InLongRuns
   @Test
   void apacheKafkaAnswersTheSame() throws Exception {
     BrokerSettings settings =

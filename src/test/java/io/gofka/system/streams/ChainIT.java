@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Topic;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The two applications of {@link Sales}, each in processes of its own, compute plain sums. */
-@InCi
+@InLongRuns
 class ChainIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("streams-chain", "400m")
@@ -73,14 +72,12 @@ class ChainIT {
   }
 
   @Test
-  @InLongRuns
   void hoursAreExactAfterKillsOfBothApplications() {
     startBroker(Broker.create(SETTINGS));
     runWithKills();
   }
 
   @Test
-  @InLongRuns
   void hoursAreExactAfterKillsOnApacheKafka() {
     startBroker(new ApacheKafkaProcess(SETTINGS));
     runWithKills();
@@ -111,7 +108,6 @@ class ChainIT {
   }
 
   @Test
-  @InLongRuns
   void chainNeedsOnlyTheRightsThatTheGuideNamesForEachApplication() throws Exception {
     String guarded = "127.0.0.1:" + Ports.free();
     String open = "127.0.0.1:" + Ports.free();
@@ -144,7 +140,6 @@ class ChainIT {
   }
 
   @Test
-  @InLongRuns
   @Needs(Need.GIT)
   void hoursAreExactInARollingUpgrade() throws IOException {
     startBroker(Broker.create(SETTINGS));

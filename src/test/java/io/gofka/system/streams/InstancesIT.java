@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Instances in processes of their own, which come, go and are killed. */
+@InLongRuns
 class InstancesIT {
   private static final int PARTITIONS = 3;
   private static final int WORD_COUNT = 40;
@@ -69,7 +70,6 @@ class InstancesIT {
   }
 
   @Test
-  @InLongRuns
   void eachWordIsCountedOnceAlthoughOneOfTwoInstancesIsKilled() {
     create("word-count", "lines", "counts");
     InstanceProcess one = start(WORDS);
@@ -83,7 +83,6 @@ class InstancesIT {
   }
 
   @Test
-  @InLongRuns
   void historyThatIsLoadedAfterAWaitHasItsResultsAndASecondLoadOneLineInTheLog() {
     create("first-hour", "hours");
     InstanceProcess instance = start(HOURLY, "idleAfter=PT2S");
@@ -107,7 +106,6 @@ class InstancesIT {
   }
 
   @Test
-  @InLongRuns
   void slowPartitionDelaysAMonthOfHistoryAndMakesNoRecordLate() {
     create("month", "events", "hours");
     InstanceProcess one = start(HOURLY, "idleAfter=P90D");
@@ -128,7 +126,6 @@ class InstancesIT {
   }
 
   @Test
-  @InLongRuns
   void newInstanceCopiesStateBeforeItTakesATaskAndStandbysTakeOverAfterAKill() {
     create("standing-by", "lines", "counts");
     InstanceProcess first = start(WORDS, "standbys=1", folder());
@@ -151,7 +148,6 @@ class InstancesIT {
   }
 
   @Test
-  @InLongRuns
   void newVersionReplacesTheInstancesOneByOneAndKeepsTheState() {
     create("rolling", "lines", "counts", "initials");
     String[] a = {"id=a", folder()};

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two instances, each with a client of its own, are asked about all keys. */
+@InLongRuns
 class QueriesIT {
   private static final int PARTITIONS = 4;
   private static final List<String> KEYS = IntStream.range(0, 12).mapToObj(i -> "c" + i).toList();
@@ -121,7 +122,6 @@ class QueriesIT {
 
   /** Also prints how long tasks pause when they move, and how long queries take. */
   @Test
-  @InLongRuns
   void answerIsNeverOlderThanOutputThatHasBeenSeen() {
     describe("busy");
     RunningStreams first = start();

@@ -20,6 +20,7 @@ import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Window;
 import io.gofka.streams.Windows;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka streams}, beside an application that counts words. */
+@InLongRuns
 class StreamsCommandIT {
   private static final Topic<String, String> LINES = Topic.ofStrings("lines");
 

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 /** Local retention with a real server, when objects vanish or offsets have no records. */
+@InLongRuns
 class TieredRepairIT {
   private static final List<String> VALUES = List.of("first", "second", "third");
   private static final BrokerSettings SETTINGS =
@@ -57,7 +58,6 @@ class TieredRepairIT {
   }
 
   @Test
-  @InLongRuns
   void topicThatWasCompactedKeepsItsRecords() throws Exception {
     try (S3Server server = S3Server.seaweedFs();
         Bucket bucket = server.open(Map.of());

@@ -11,6 +11,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -115,6 +116,7 @@ class TieredStorageIT {
   }
 
   @Test
+  @InLongRuns
   void verifyNamesADamagedObjectAndItsRemedyWorks() throws Exception {
     KafkaClients.createTopic(admin, "verify", 2, ONLY_IN_THE_BUCKET);
     var topic = new TieredTopic("verify", admin, bucket);
@@ -156,6 +158,7 @@ class TieredStorageIT {
   }
 
   @Test
+  @InLongRuns
   void dashboardShowsAndReadsBothTiers() throws Exception {
     KafkaClients.createTopic(admin, "shown", 1, ONLY_IN_THE_BUCKET);
     var topic = new TieredTopic("shown", admin, bucket);
@@ -173,6 +176,7 @@ class TieredStorageIT {
 
   @Test
   @Needs(Need.KCAT)
+  @InLongRuns
   void consumersReadTransactionsAndSeekByTime() throws Exception {
     try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
       queue.create(ONLY_IN_THE_BUCKET).set("share.isolation.level", "read_committed");

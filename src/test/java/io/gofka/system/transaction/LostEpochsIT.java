@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.junit.jupiter.api.Test;
 
 /** Two instances of a producer run after {@code __transaction_state} has lost its end. */
+@InLongRuns
 class LostEpochsIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Hanging transactions are found and ended, by our command line and by Kafka's tools. */
+@InLongRuns
 class TransactionAdminIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =
@@ -143,7 +144,6 @@ class TransactionAdminIT {
   }
 
   @Test
-  @InLongRuns
   void kafkasAdminClientListsAndFences() throws Exception {
     TopicPartition partition = KafkaClients.createTopic(admin, fresh("fenced"));
     String id = fresh("fenced");
@@ -167,7 +167,6 @@ class TransactionAdminIT {
   }
 
   @Test
-  @InLongRuns
   void kafkasToolListsDescribesAndTerminates() throws Exception {
     TopicPartition partition = KafkaClients.createTopic(admin, fresh("tool"));
     String id = fresh("tool");
@@ -182,7 +181,6 @@ class TransactionAdminIT {
   }
 
   @Test
-  @InLongRuns
   void kafkasToolFindsAndAbortsAHangingTransaction() throws Exception {
     TopicPartition partition = KafkaClients.createTopic(admin, fresh("hanging"));
     OrphanedTransaction.open(FIXTURE.bootstrap(), partition.topic(), 900_002);

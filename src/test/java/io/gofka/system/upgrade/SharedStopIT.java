@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.log.disk.LogFiles;
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * A shard with so many partitions that it creates their folders in advance, and stops with one
  * shared sync. The last release opens the result.
  */
+@InLongRuns
 class SharedStopIT {
   private static final String TOPIC = "many";
   private static final int PARTITIONS = 140;

@@ -96,9 +96,10 @@ final class RemoteSchemas implements Schemas {
   private static Future<Entry> withoutLibrary(
       Registry registry, SchemaId id, SchemaType type, Throwable missing) {
     Future<Schema> found =
-        id instanceof SchemaId.Guid guid
-            ? registry.schema(guid.guid())
-            : registry.schema(((SchemaId.Id) id).id());
+        switch (id) {
+          case SchemaId.Guid guid -> registry.schema(guid.guid());
+          case SchemaId.Id(int number) -> registry.schema(number);
+        };
     return found.compose(
         schema ->
             Future.failedFuture(

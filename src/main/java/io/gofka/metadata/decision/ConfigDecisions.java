@@ -226,11 +226,12 @@ public final class ConfigDecisions {
 
   static Map<String, String> altered(
       Alteration alteration, Map<String, String> before, BrokerConfig holds) {
-    if (alteration instanceof Change change) {
-      return ConfigAlterations.altered(change.resource(), before, change.operations(), holds);
-    }
-    Replacement replacement = (Replacement) alteration;
-    return ConfigAlterations.replaced(replacement.resource(), replacement.overrides(), holds);
+    return switch (alteration) {
+      case Change change ->
+          ConfigAlterations.altered(change.resource(), before, change.operations(), holds);
+      case Replacement replacement ->
+          ConfigAlterations.replaced(replacement.resource(), replacement.overrides(), holds);
+    };
   }
 
   /** With ELR, all nodes must use the same min.insync.replicas (KIP-966). */

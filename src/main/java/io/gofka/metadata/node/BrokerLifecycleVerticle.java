@@ -281,18 +281,15 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
 
   private void perform(List<Effect> effects) {
     for (Effect effect : effects) {
-      if (effect instanceof Register) {
-        register();
-      } else if (effect instanceof Beat beat) {
-        send(beat);
-      } else if (effect instanceof StateChanged changed) {
-        onState(changed.state());
-      } else if (effect instanceof Refused refusal) {
-        registered.tryFail(refusal.why());
-        active.tryFail(refusal.why());
-        refused.tryComplete(refusal.why());
-      } else {
-        throw new IllegalStateException("unknown effect " + effect);
+      switch (effect) {
+        case Register _ -> register();
+        case Beat beat -> send(beat);
+        case StateChanged(State state) -> onState(state);
+        case Refused(ApiException why) -> {
+          registered.tryFail(why);
+          active.tryFail(why);
+          refused.tryComplete(why);
+        }
       }
     }
     announceLease();
@@ -325,17 +322,18 @@ public final class BrokerLifecycleVerticle extends ImageVerticle {
     } else {
       LOG.info("Broker {} is {}", who, state.name().toLowerCase(Locale.ROOT));
     }
-    if (state == State.ACTIVE) {
-      active.tryComplete();
-    } else if (state == State.STOPPED) {
-      OptionalLong epoch =
-          letGo
-              ? OptionalLong.of(lifecycle.registration().orElseThrow().brokerEpoch())
-              : OptionalLong.empty();
-      epoch.ifPresent(confirmed -> bus.announce(ImageAddresses.BROKER_MAY_STOP, confirmed));
-      stopped.tryComplete(epoch);
-    } else if (state == State.FAILED) {
-      stopped.tryComplete(OptionalLong.empty());
+    switch (state) {
+      case ACTIVE -> active.tryComplete();
+      case STOPPED -> {
+        OptionalLong epoch =
+            letGo
+                ? OptionalLong.of(lifecycle.registration().orElseThrow().brokerEpoch())
+                : OptionalLong.empty();
+        epoch.ifPresent(confirmed -> bus.announce(ImageAddresses.BROKER_MAY_STOP, confirmed));
+        stopped.tryComplete(epoch);
+      }
+      case FAILED -> stopped.tryComplete(OptionalLong.empty());
+      case REGISTERING, FENCED, UNREGISTERED, STOPPING -> {}
     }
   }
 

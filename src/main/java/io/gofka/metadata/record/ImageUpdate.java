@@ -27,6 +27,8 @@ import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.BucketMarkRecord;
+import io.gofka.protocol.message.BucketOwnershipRecord;
 import io.gofka.protocol.message.ClientQuotaRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.ConfigRecord;
@@ -34,7 +36,9 @@ import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.ControllerRemovalRecord;
 import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.FolderLoanRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
@@ -173,50 +177,80 @@ public final class ImageUpdate {
   }
 
   private void apply(MetadataRecord record) {
-    if (record instanceof PartitionRecord created) {
-      onPartition(created);
-    } else if (record instanceof PartitionChangeRecord changed) {
-      onPartitionChange(changed);
-    } else if (record instanceof TopicRecord created) {
-      onTopic(created);
-    } else if (record instanceof TopicRemovalRecord gone) {
-      onTopicRemoval(gone);
-    } else if (record instanceof ConfigRecord set) {
-      onConfig(set);
-    } else {
-      applyToCluster(record);
+    switch (record) {
+      case PartitionRecord created -> onPartition(created);
+      case PartitionChangeRecord changed -> onPartitionChange(changed);
+      case TopicRecord created -> onTopic(created);
+      case TopicRemovalRecord gone -> onTopicRemoval(gone);
+      case ConfigRecord set -> onConfig(set);
+      case BrokerRecord broker -> onBroker(broker);
+      case BrokerChangeRecord broker -> onBrokerChange(broker);
+      case BrokerRemovalRecord broker -> onBrokerRemoval(broker);
+      case NodeIdRecord node -> assignId(node.nodeId(), node.numericId(), node);
+      case ControllerRecord registered -> onController(registered);
+      case ControllerRemovalRecord gone -> controllers = controllers.minus(gone.controllerId());
+      case ProducerIdsRecord ids -> onProducerIds(ids);
+      case FeatureLevelRecord feature -> onFeatureLevel(feature);
+      case ClusterRecord cluster -> onCluster(cluster);
+      case ClientQuotaRecord set -> onClientQuota(set);
+      case ScramCredentialRecord set -> {
+        ScramCredentialImage credential = ToImage.credential(set);
+        scramCredentials = scramCredentials.plus(credential.key(), credential);
+      }
+      case ScramCredentialRemovalRecord gone ->
+          scramCredentials =
+              scramCredentials.minus(new ScramCredentialImage.Key(gone.user(), gone.mechanism()));
+      case DelegationTokenRecord set ->
+          delegationTokens = delegationTokens.plus(set.id(), ToImage.token(set));
+      case DelegationTokenRemovalRecord gone ->
+          delegationTokens = delegationTokens.minus(gone.id());
+      case AclRecord added -> {
+        acls = acls.plus(added.id(), ToImage.acl(added));
+        changedAcls.add(added.id());
+      }
+      case AclRemovalRecord gone -> {
+        changedAcls.add(gone.id());
+        acls = acls.minus(gone.id());
+      }
+      case UserGroupRecord member -> onUserGroup(member);
+      case MirrorRecord set -> put(ToImage.mirror(set));
+      case MirroredTopicRecord set -> onMirroredTopic(set);
+      case MirrorRemovalRecord gone -> onMirrorRemoval(gone);
+      case TierPointerRecord set -> onTierPointer(set);
+      case TieredTopicRecord set -> onTieredTopic(set);
+      case DeletedFolderRecord set -> tiers = TierRecords.apply(tiers, set);
+      case BucketMarkRecord issued -> tiers = TierRecords.apply(tiers, issued);
+      case BucketOwnershipRecord set -> tiers = TierRecords.apply(tiers, set);
+      case FolderLoanRecord set -> tiers = TierRecords.apply(tiers, set);
     }
   }
 
-  private void applyToCluster(MetadataRecord record) {
-    if (record instanceof BrokerRecord broker) {
-      onBroker(broker);
-    } else if (record instanceof BrokerChangeRecord broker) {
-      onBrokerChange(broker);
-    } else if (record instanceof BrokerRemovalRecord broker) {
-      onBrokerRemoval(broker);
-    } else if (record instanceof NodeIdRecord node) {
-      assignId(node.nodeId(), node.numericId(), node);
-    } else if (record instanceof ControllerRecord registered) {
-      ControllerImage controller = ToImage.controller(registered);
-      assignId(controller.nodeId(), controller.id(), registered);
-      controllers = controllers.plus(controller.id(), controller);
-    } else if (record instanceof ControllerRemovalRecord gone) {
-      controllers = controllers.minus(gone.controllerId());
-    } else if (record instanceof ProducerIdsRecord ids) {
-      require(ids.nextProducerId() > nextProducerId, record, "producer ids go back");
-      nextProducerId = ids.nextProducerId();
-      firstSafeProducerId = Math.max(firstSafeProducerId, ids.firstSafeProducerId());
-    } else if (record instanceof FeatureLevelRecord feature) {
-      onFeatureLevel(feature);
-    } else if (record instanceof ClusterRecord cluster) {
-      require(clusterId.isEmpty(), record, "the cluster has the id " + clusterId);
-      clusterId = cluster.clusterId();
-      deletedTopicIds = deletedTopicIds.plusAll(cluster.deletedTopicIds());
-      quorumHistory = ToImage.quorumHistory(cluster);
-    } else {
-      applyToSecurity(record);
+  private void onController(ControllerRecord registered) {
+    ControllerImage controller = ToImage.controller(registered);
+    assignId(controller.nodeId(), controller.id(), registered);
+    controllers = controllers.plus(controller.id(), controller);
+  }
+
+  private void onProducerIds(ProducerIdsRecord ids) {
+    require(ids.nextProducerId() > nextProducerId, ids, "producer ids go back");
+    nextProducerId = ids.nextProducerId();
+    firstSafeProducerId = Math.max(firstSafeProducerId, ids.firstSafeProducerId());
+  }
+
+  private void onCluster(ClusterRecord cluster) {
+    require(clusterId.isEmpty(), cluster, "the cluster has the id " + clusterId);
+    clusterId = cluster.clusterId();
+    deletedTopicIds = deletedTopicIds.plusAll(cluster.deletedTopicIds());
+    quorumHistory = ToImage.quorumHistory(cluster);
+  }
+
+  private void onMirrorRemoval(MirrorRemovalRecord gone) {
+    for (MirroredTopicImage topic : mirrors.topicsOf(gone.name())) {
+      require(!topic.isReadOnly(), gone, "it has read-only topics");
+      changedMirroredTopics.add(topic.topicId());
     }
+    mirrors = mirrors.withoutMirror(gone.name());
+    changedMirrors.add(gone.name());
   }
 
   /** An entry may raise gofka.version several times, in any order; the highest level counts. */
@@ -229,64 +263,11 @@ public final class ImageUpdate {
     }
   }
 
-  private void applyToSecurity(MetadataRecord record) {
-    if (record instanceof ClientQuotaRecord set) {
-      onClientQuota(set);
-    } else if (record instanceof ScramCredentialRecord set) {
-      ScramCredentialImage credential = ToImage.credential(set);
-      scramCredentials = scramCredentials.plus(credential.key(), credential);
-    } else if (record instanceof ScramCredentialRemovalRecord gone) {
-      scramCredentials =
-          scramCredentials.minus(new ScramCredentialImage.Key(gone.user(), gone.mechanism()));
-    } else if (record instanceof DelegationTokenRecord set) {
-      delegationTokens = delegationTokens.plus(set.id(), ToImage.token(set));
-    } else if (record instanceof DelegationTokenRemovalRecord gone) {
-      delegationTokens = delegationTokens.minus(gone.id());
-    } else if (record instanceof AclRecord added) {
-      acls = acls.plus(added.id(), ToImage.acl(added));
-      changedAcls.add(added.id());
-    } else if (record instanceof AclRemovalRecord gone) {
-      changedAcls.add(gone.id());
-      acls = acls.minus(gone.id());
-    } else if (record instanceof UserGroupRecord member) {
-      onUserGroup(member);
-    } else {
-      applyToMirrors(record);
-    }
-  }
-
   private void onUserGroup(UserGroupRecord member) {
     String user = member.user();
     PSortedSet<String> groups = groupsByUser.getOrDefault(user, TreePSet.empty());
     groups = member.removed() ? groups.minus(member.group()) : groups.plus(member.group());
     groupsByUser = groups.isEmpty() ? groupsByUser.minus(user) : groupsByUser.plus(user, groups);
-  }
-
-  private void applyToMirrors(MetadataRecord record) {
-    if (record instanceof MirrorRecord set) {
-      put(ToImage.mirror(set));
-    } else if (record instanceof MirroredTopicRecord set) {
-      onMirroredTopic(set);
-    } else if (record instanceof MirrorRemovalRecord gone) {
-      for (MirroredTopicImage topic : mirrors.topicsOf(gone.name())) {
-        require(!topic.isReadOnly(), gone, "it has read-only topics");
-        changedMirroredTopics.add(topic.topicId());
-      }
-      mirrors = mirrors.withoutMirror(gone.name());
-      changedMirrors.add(gone.name());
-    } else {
-      applyToTiers(record);
-    }
-  }
-
-  private void applyToTiers(MetadataRecord record) {
-    if (record instanceof TierPointerRecord set) {
-      onTierPointer(set);
-    } else if (record instanceof TieredTopicRecord set) {
-      onTieredTopic(set);
-    } else {
-      tiers = TierRecords.apply(tiers, record);
-    }
   }
 
   private void onTieredTopic(TieredTopicRecord set) {

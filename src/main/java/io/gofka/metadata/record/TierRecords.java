@@ -64,25 +64,24 @@ public final class TierRecords {
     return records;
   }
 
-  /** Applies a record that concerns no existing topic. */
-  static TiersImage apply(TiersImage tiers, MetadataRecord record) {
-    if (record instanceof DeletedFolderRecord set) {
-      var others = tiers.deletedFolders().minus(set.folder());
-      return tiers.withDeletedFolders(
-          set.emptied() ? others : others.plus(set.folder(), deletedFolderOf(set)));
-    }
-    if (record instanceof BucketMarkRecord issued) {
-      return tiers.withLineage(tiers.lineage().with(new Mark(issued.round(), issued.run())));
-    }
-    if (record instanceof BucketOwnershipRecord set) {
-      return tiers.withOwnership(ownershipOf(set));
-    }
-    if (record instanceof FolderLoanRecord set) {
-      var others = tiers.loans().minus(set.folder());
-      return tiers.withLoans(
-          set.returned() ? others : others.plus(set.folder(), set.unusedSinceQuietMs()));
-    }
-    throw new IllegalStateException("unknown record " + record);
+  static TiersImage apply(TiersImage tiers, DeletedFolderRecord set) {
+    var others = tiers.deletedFolders().minus(set.folder());
+    return tiers.withDeletedFolders(
+        set.emptied() ? others : others.plus(set.folder(), deletedFolderOf(set)));
+  }
+
+  static TiersImage apply(TiersImage tiers, BucketMarkRecord issued) {
+    return tiers.withLineage(tiers.lineage().with(new Mark(issued.round(), issued.run())));
+  }
+
+  static TiersImage apply(TiersImage tiers, BucketOwnershipRecord set) {
+    return tiers.withOwnership(ownershipOf(set));
+  }
+
+  static TiersImage apply(TiersImage tiers, FolderLoanRecord set) {
+    var others = tiers.loans().minus(set.folder());
+    return tiers.withLoans(
+        set.returned() ? others : others.plus(set.folder(), set.unusedSinceQuietMs()));
   }
 
   public static TierPointerRecord pointer(

@@ -192,14 +192,17 @@ abstract class ConfigAlterationHandler<Q extends ApiMessage> implements ApiHandl
   private boolean concernsSockets(Alteration alteration) {
     return broker.endpointType() == EndpointType.BROKERS
         && alteration.resource().type() == ConfigResource.Type.BROKER
-        && (alteration instanceof Change change
-            ? change.operations().stream().anyMatch(each -> ON_SOCKETS.contains(each.name()))
-            : !Collections.disjoint(
-                ON_SOCKETS,
-                Stream.of(
-                        ((Replacement) alteration).overrides(),
-                        broker.image().get().overrides(alteration.resource()))
-                    .flatMap(overrides -> overrides.keySet().stream())
-                    .toList()));
+        && switch (alteration) {
+          case Change change ->
+              change.operations().stream().anyMatch(each -> ON_SOCKETS.contains(each.name()));
+          case Replacement replacement ->
+              !Collections.disjoint(
+                  ON_SOCKETS,
+                  Stream.of(
+                          replacement.overrides(),
+                          broker.image().get().overrides(alteration.resource()))
+                      .flatMap(overrides -> overrides.keySet().stream())
+                      .toList());
+        };
   }
 }

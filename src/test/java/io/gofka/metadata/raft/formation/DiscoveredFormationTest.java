@@ -101,20 +101,18 @@ class DiscoveredFormationTest {
 
   private void perform(List<FormationEffect> effects) {
     for (FormationEffect effect : effects) {
-      if (effect instanceof AskAll ask) {
-        ask.peers()
-            .forEach(
-                (peer, address) ->
-                    perform(
-                        others.containsKey(address)
-                            ? core.onAnswer(ask.round(), peer, others.get(address), nowMs)
-                            : core.onNoAnswer(ask.round(), peer, "refused", nowMs)));
-      } else if (effect instanceof Waits wait) {
-        waits.add(wait);
-      } else if (effect instanceof AskPromise ask) {
-        attempt = Optional.of(ask);
-      } else {
-        decision = Optional.of(effect);
+      switch (effect) {
+        case AskAll ask ->
+            ask.peers()
+                .forEach(
+                    (peer, address) ->
+                        perform(
+                            others.containsKey(address)
+                                ? core.onAnswer(ask.round(), peer, others.get(address), nowMs)
+                                : core.onNoAnswer(ask.round(), peer, "refused", nowMs)));
+        case Waits wait -> waits.add(wait);
+        case AskPromise ask -> attempt = Optional.of(ask);
+        case Form _, Join _ -> decision = Optional.of(effect);
       }
     }
   }

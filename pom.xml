@@ -1876,8 +1876,8 @@
       <properties>
         <compiler.strict>true</compiler.strict>
         <full.compile.phase>test-compile</full.compile.phase>
-        <!-- A switch over types is linked at its first use, which slows the start. An early return of List.of() is usual here. -->
-        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:IfChainToSwitch:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone>
+        <!-- An early return of List.of() is usual here. -->
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone>
       </properties>
       <build>
         <plugins>

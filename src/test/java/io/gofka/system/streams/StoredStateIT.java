@@ -20,17 +20,14 @@ import io.gofka.streams.state.StateFolder;
 import io.gofka.streams.state.StateWrite;
 import io.gofka.streams.state.Store;
 import io.gofka.streams.status.Applications;
+import io.gofka.support.Zips;
 import io.gofka.system.process.Await;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +56,7 @@ class StoredStateIT {
 
   @BeforeEach
   void startNode() throws Exception {
-    unzip();
+    Zips.unpack(Path.of("src/test/resources/data/streams.zip"), directory);
     node =
         EmbeddedNode.start(
             Map.of(
@@ -167,18 +164,6 @@ class StoredStateIT {
             .orElseThrow();
     try (StateFolder folder = StateFolder.open(directory.resolve(name), name, new UUID(0, 0))) {
       action.accept(folder.store(identity, MEMORY_BYTES));
-    }
-  }
-
-  private void unzip() throws IOException {
-    try (var zip = new ZipInputStream(getClass().getResourceAsStream("/data/streams.zip"))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path path = directory.resolve(entry.getName());
-        Files.createDirectories(entry.isDirectory() ? path : path.getParent());
-        if (!entry.isDirectory()) {
-          Files.copy(zip, path);
-        }
-      }
     }
   }
 }

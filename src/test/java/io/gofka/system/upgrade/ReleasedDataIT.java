@@ -108,6 +108,7 @@ class ReleasedDataIT {
   }
 
   private void assertAll(Sample sample) throws Exception {
+    assertLevelIsRaised();
     assertUsers();
     assertTransactions();
     assertGroups();
@@ -135,6 +136,16 @@ class ReleasedDataIT {
     if (sample.has(Kind.KEY_ORDER)) {
       assertHas("gofka.share.key.order", gofka(0, "export --only groups=ordered -b " + CLUSTER));
     }
+  }
+
+  private void assertLevelIsRaised() {
+    Await.until(
+        "the cluster has gofka.version 5",
+        () -> {
+          var levels = get(admin.describeFeatures().featureMetadata()).finalizedFeatures();
+          return levels.containsKey("gofka.version")
+              && levels.get("gofka.version").maxVersionLevel() == 5;
+        });
   }
 
   private void assertUsers() throws Exception {

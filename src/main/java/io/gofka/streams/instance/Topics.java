@@ -1,6 +1,5 @@
 package io.gofka.streams.instance;
 
-
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
 import io.gofka.common.ShellCommand;

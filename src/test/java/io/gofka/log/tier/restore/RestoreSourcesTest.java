@@ -194,7 +194,8 @@ class RestoreSourcesTest extends UploadedFolder {
     original.upload(0, 5);
     original.lose(Kind.MANIFEST, 4, 5);
     assertEquals("0-50 of 1", taken(plan()));
-    assertTrue(plan().lacksManifest() && !plan().described().settingsLost());
+    assertHas("since the last manifest that can be read", plan().described().notes());
+    assertFalse(plan().described().settingsLost());
 
     original.lose(Kind.MANIFEST, 1, 2, 3);
     assertEquals("0-50 of 1", taken(plan()));

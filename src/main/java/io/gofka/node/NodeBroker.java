@@ -42,9 +42,7 @@ import io.gofka.log.tier.read.RemoteReadsVerticle;
 import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.log.tier.verify.VerifyVerticle;
 import io.gofka.metadata.decision.Features;
-import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerSecurity;
-import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
@@ -72,7 +70,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /** The broker of a node: its registration, log shards, coordinators and listeners. */
@@ -82,7 +79,10 @@ final class NodeBroker {
   /** A broker that is the only node needs no epoch: no other process can register under its id. */
   private static final long NO_BROKER_EPOCH = 0;
 
-  /** From this level on, a broker notes in the metadata what its cluster file has declared. */
+  /**
+   * From this level on, a broker notes in the metadata what its cluster file has declared, and a
+   * controller accepts the note.
+   */
   private static final short FIRST_GOFKA_VERSION_WITH_FILE_NOTES = 4;
 
   private final NodeContext node;
@@ -134,20 +134,12 @@ final class NodeBroker {
                     .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             image -> {
+              upgrades = Features.anyNodeLacks(image, FIRST_GOFKA_VERSION_WITH_FILE_NOTES);
               Integer brokerId = image.nodeIds().get(config.server().nodeId());
-              upgrades =
-                  lacksFileNotes(image, Optional.ofNullable(brokerId).flatMap(image::broker));
               return upgrades && brokerId != null
                   ? ClusterFileVerticle.noteUpgrade(node, brokerId)
                   : Future.succeededFuture();
             });
-  }
-
-  /** A new broker goes by the others, since its file may be a copy of theirs. */
-  private static boolean lacksFileNotes(ClusterImage image, Optional<BrokerImage> own) {
-    return own.map(Stream::of)
-        .orElseGet(() -> image.brokers().values().stream())
-        .anyMatch(broker -> Features.lacks(broker.features(), FIRST_GOFKA_VERSION_WITH_FILE_NOTES));
   }
 
   private Future<Void> register() {

@@ -11,6 +11,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.NodeStatus;
@@ -32,9 +33,8 @@ import org.slf4j.Logger;
 /**
  * The greeting that begins every connection between two nodes, and the checks that decide whether
  * they may use it. Refused are nodes of another cluster or quorum (INCONSISTENT_CLUSTER_ID), nodes
- * that expect a different node here (INVALID_REQUEST), and nodes without a common version of the
- * protocol between nodes (UNSUPPORTED_VERSION). Both sides log a refusal with the names of both
- * nodes.
+ * that expect a different node here (INVALID_REQUEST), and nodes of a release that is too old or
+ * too new (UNSUPPORTED_VERSION). Both sides log a refusal with the names of both nodes.
  */
 public final class Greetings {
   private static final Logger LOG = Loggers.of(Greetings.class);
@@ -131,16 +131,17 @@ public final class Greetings {
    */
   Future<HelloReply> reply(HelloRequest greeting, String from) {
     NodeStatus other = Forms.status(greeting.getStatus());
-    return self()
+    return Future.all(self(), image())
         .map(
-            self -> {
+            known -> {
+              NodeStatus self = known.resultAt(0);
               HelloReply.Builder reply =
                   HelloReply.newBuilder()
                       .setLeastVersion(Limits.LEAST_VERSION)
                       .setVersion(Limits.VERSION)
                       .setStatus(Forms.status(self, leaders.current()))
                       .addAllCommands(COMMANDS);
-              Optional<Refusal> refusal = refusal(self, other, greeting);
+              Optional<Refusal> refusal = refusal(self, known.resultAt(1), other, greeting);
               if (refusal.isPresent()) {
                 log("Refused: {} of {} ({})", refusal.get(), other.nodeId(), from);
                 reply.setRefusal(refusal.get());
@@ -152,7 +153,7 @@ public final class Greetings {
   }
 
   private static Optional<Refusal> refusal(
-      NodeStatus self, NodeStatus other, HelloRequest greeting) {
+      NodeStatus self, ClusterImage image, NodeStatus other, HelloRequest greeting) {
     if (!speaksSame(greeting)) {
       return Optional.of(
           Refusals.of(
@@ -195,6 +196,14 @@ public final class Greetings {
               ErrorCode.INCONSISTENT_CLUSTER_ID,
               "nodes %s and %s formed different quorums: each knows another directory of node %s"
                   .formatted(other.nodeId(), self.nodeId(), shared.get())));
+    }
+    // A controller that was unreachable when the level was raised doesn't register again.
+    if (Features.excludesController(image, other.incarnationId())) {
+      return Optional.of(
+          Refusals.of(
+              ErrorCode.UNSUPPORTED_VERSION,
+              "Node %s runs a release before 0.5.0: start it with the release of node %s"
+                  .formatted(other.nodeId(), self.nodeId())));
     }
     String wanted = greeting.getToNodeId();
     if (!wanted.isEmpty() && !wanted.equals(self.nodeId())) {
@@ -289,7 +298,8 @@ public final class Greetings {
               Optional<Refusal> refusal =
                   reply.hasRefusal() && speaksSame(greeting)
                       ? Optional.of(reply.getRefusal())
-                      : refusal(self, other, greeting); // In this release's words.
+                      : refusal(
+                          self, known.resultAt(1), other, greeting); // In this release's words.
               if (refusal.isEmpty() && !toNodeId.isEmpty() && !toNodeId.equals(other.nodeId())) {
                 refusal =
                     Optional.of(

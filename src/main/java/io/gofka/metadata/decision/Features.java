@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The features (KIP-584, KIP-1022) that this release supports: {@link #GOFKA_VERSION}, and those of
@@ -93,6 +94,21 @@ public final class Features {
    */
   public static boolean isTooOld(Map<String, VersionRange> features) {
     return lacks(features, REQUIRED_GOFKA_VERSION);
+  }
+
+  /** Whether this process is a controller that the cluster's level has come to exclude. */
+  public static boolean excludesController(ClusterImage image, UUID incarnationId) {
+    return hasRequiredLevel(image)
+        && image.controllers().values().stream()
+            .anyMatch(
+                node -> node.incarnationId().equals(incarnationId) && isTooOld(node.features()));
+  }
+
+  /** Whether a registered broker or controller, running or not, lacks this level. */
+  public static boolean anyNodeLacks(ClusterImage image, short gofkaVersion) {
+    return image.brokers().values().stream().anyMatch(node -> lacks(node.features(), gofkaVersion))
+        || image.controllers().values().stream()
+            .anyMatch(node -> lacks(node.features(), gofkaVersion));
   }
 
   /** False for a registration without features, which says nothing about a release. */

@@ -17,6 +17,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.FeatureDecisions;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -24,6 +25,7 @@ import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.Recovery;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,6 +194,28 @@ class GreetingsTest {
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
     assertEquals(sentence, refused.getMessage());
     assertEquals(List.of(sentence), logged());
+  }
+
+  @Test
+  void runningControllerOf040IsRefusedOnceTheLevelIsRaised() throws Exception {
+    UUID process = Forms.status(oldGreeting().getStatus()).incarnationId();
+    var controller =
+        new ControllerImage(
+            1, "old1", process, List.of(), Optional.empty(), Images.featuresUpTo(4));
+    ClusterImage low = Images.apply(ClusterImage.EMPTY, ToRecord.controller(controller));
+    var image = new AtomicReference<>(low);
+    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image.get()));
+    assertFalse(reply(greeting(2, 9)).hasRefusal());
+
+    var raise = FeatureDecisions.requiredLevel(low);
+    image.set(ImageUpdate.apply(low, low.metadataOffset() + 1, raise).image());
+    assertEquals(
+        "Node old1 runs a release before 0.5.0: start it with the release of node new3",
+        reply(greeting(2, 9)).getRefusal().getMessage());
+    assertThrows(ApiException.class, () -> onReply(welcome(2, 9)));
+
+    var upgraded = node.call(() -> greetings.request("")).getStatus().toBuilder().setNodeId("old1");
+    assertFalse(reply(greeting(9, 9).toBuilder().setStatus(upgraded).build()).hasRefusal());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.gofka.metadata.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,17 @@ class FeatureDecisionsTest {
         .feature(feature)
         .maxVersionLevel((short) level)
         .upgradeType(type.code());
+  }
+
+  @Test
+  void oldControllerLacksALevelThatAllBrokersHave() {
+    var old =
+        new ControllerImage(
+            9, "n9", new UUID(9, 9), List.of(), Optional.empty(), Images.featuresUpTo(3));
+    ClusterImage image = Images.apply(Images.cluster(1, 2), ToRecord.controller(old));
+
+    assertTrue(Features.anyNodeLacks(image, (short) 4));
+    assertFalse(Features.anyNodeLacks(image, (short) 3));
   }
 
   @Test

@@ -286,10 +286,7 @@ final class TransactionRequests implements TransactionCalls {
   private static Throwable explained(Throwable cause) {
     return cause instanceof ClientException failure && failure.kind() == Kind.UNSUPPORTED
         ? new ClientException(
-            Kind.UNSUPPORTED,
-            failure.getMessage()
-                + ". Apache Kafka needs version 3.0 or later; when all nodes of a Gofka cluster are"
-                + " upgraded, run: kafka-features.sh upgrade --feature transaction.version=2")
+            Kind.UNSUPPORTED, failure.getMessage() + ". Apache Kafka needs version 3.0 or later")
         : cause;
   }
 

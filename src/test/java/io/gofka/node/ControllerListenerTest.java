@@ -63,7 +63,7 @@ class ControllerListenerTest {
       assertEquals(
           "CONTROLLER", quorum.nodes().get(quorum.leaderId()).endpoints().get(0).listener());
       assertEquals(
-          30,
+          33,
           get(admin.describeFeatures().featureMetadata())
               .finalizedFeatures()
               .get("metadata.version")

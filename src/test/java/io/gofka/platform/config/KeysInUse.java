@@ -8,7 +8,9 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.support.ClassesThatUse;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -60,19 +62,33 @@ public final class KeysInUse {
     return method.getMethodCallsFromSelf().stream()
         .anyMatch(
             call ->
-                call.getName().matches("get|find")
-                    && holders.contains(call.getTargetOwner().getName()));
+                (call.getName().matches("get|find")
+                        && holders.contains(call.getTargetOwner().getName()))
+                    || call.getTarget().getFullName().contains("RestKeys.address("));
   }
 
-  /** A constant is a key, or a map with one for each type of group. */
+  /** A constant is a key, a map with a key for each type of group, or a record of keys. */
   private static List<ConfigKey<?>> keysIn(JavaFieldAccess access) {
     String owner = access.getTargetOwner().getName();
     if (!owner.matches(".*\\.config\\.\\w+(Keys|Configs)")) {
       return List.of();
     }
-    Object constant = valueOf(access.getTarget().resolveMember().orElseThrow().reflect());
+    Field field = access.getTarget().resolveMember().orElseThrow().reflect();
+    if (!Modifier.isStatic(field.getModifiers())) {
+      return List.of();
+    }
+    Collection<?> parts =
+        switch (valueOf(field, null)) {
+          case ConfigKey<?> key -> List.of(key);
+          case Map<?, ?> byType -> byType.values();
+          case Record record ->
+              Stream.of(record.getClass().getDeclaredFields())
+                  .map(part -> valueOf(part, record))
+                  .toList();
+          default -> List.of();
+        };
     List<ConfigKey<?>> keys = new ArrayList<>();
-    for (Object each : constant instanceof Map<?, ?> byType ? byType.values() : List.of(constant)) {
+    for (Object each : parts) {
       if (each instanceof ConfigKey<?> key) {
         keys.add(key);
       }
@@ -80,10 +96,10 @@ public final class KeysInUse {
     return keys;
   }
 
-  private static Object valueOf(Field constant) {
+  private static Object valueOf(Field field, Object owner) {
     try {
-      constant.setAccessible(true);
-      return constant.get(null);
+      field.setAccessible(true);
+      return field.get(owner);
     } catch (IllegalAccessException closed) {
       throw new IllegalStateException(closed);
     }

@@ -23,6 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** A level or an appender that a user has set for a logger of the last release still reaches it. */
 class LoggerNamesIT {
+  /** Loggers of the last release whose only lines have gone with their feature. */
+  private static final Set<String> WITHOUT_LINES =
+      Set.of(
+          "io.gofka.api.group.FindCoordinatorHandler",
+          "io.gofka.api.transaction.InitProducerIdHandler",
+          "io.gofka.raft.storage.LocalizedNames",
+          "io.gofka.streams.instance.DropTopicRights");
+
   @Test
   void everyLoggerOfTheReleaseHasKeptItsName() throws IOException, ReflectiveOperationException {
     Set<String> names = new TreeSet<>();
@@ -47,7 +55,7 @@ class LoggerNamesIT {
     askingForALogger(now, Loggers.class)
         .forEach(writer -> names.remove(Loggers.of(writer.reflect()).getName()));
 
-    assertEquals(Set.of(), names);
+    assertEquals(WITHOUT_LINES, names);
   }
 
   private static ClassFileImporter importer(Class<?> factory) {

@@ -71,7 +71,7 @@ final class ComparedCluster implements AutoCloseable {
           "node " + node + " knows all brokers",
           () -> metadata(node).brokers().size() == addresses.size());
     }
-    raiseFeatures();
+    awaitControllers();
     createTopic(markerTopic, 1, Map.of());
     // With the same replicas, both clusters have the same coordinators.
     createTopic(
@@ -85,9 +85,9 @@ final class ComparedCluster implements AutoCloseable {
     awaitMetadata();
   }
 
-  private void raiseFeatures() {
-    Deviation.requireRow("starts a new cluster at the highest feature levels");
-    var request = new UpdateFeaturesRequestData().setTimeoutMs(Hang.LIMIT_MS);
+  /** Kafka refuses each update of the features until all controllers have registered. */
+  private void awaitControllers() {
+    var request = new UpdateFeaturesRequestData().setTimeoutMs(Hang.LIMIT_MS).setValidateOnly(true);
     for (var feature : apiVersions().supportedFeatures()) {
       request
           .featureUpdates()
@@ -96,9 +96,8 @@ final class ComparedCluster implements AutoCloseable {
                   .setFeature(feature.name())
                   .setMaxVersionLevel(feature.maxVersion()));
     }
-    // Kafka refuses until all controllers have registered.
     Await.until(
-        "all features have their highest level",
+        "all controllers have registered",
         () -> ask(1, request, UpdateFeaturesResponseData.class).errorCode() == 0);
   }
 

@@ -23,6 +23,7 @@ import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.mirror.plan.GroupView;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -312,6 +313,7 @@ class BackupTest {
   }
 
   @Test
+  @InCi
   void packsOfDeletedRecordsExpireThoughTheTopicLivesOn() {
     Deque<Long> ends = new ArrayDeque<>();
     for (int hour = 0; hour < 30 * 24; hour++) {

@@ -16,6 +16,7 @@ import io.gofka.backup.store.Backup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,7 @@ class WrongClockTest {
 
   @ParameterizedTest
   @ValueSource(longs = {DAY_MS, YEAR_MS, -DAY_MS, -YEAR_MS})
+  @InCi
   void threeJumpsCostNoPoint(long jumpMs) {
     rounds(80);
     for (int jump = 0; jump < 3; jump++) {

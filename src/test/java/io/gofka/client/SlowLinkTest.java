@@ -151,6 +151,7 @@ class SlowLinkTest {
 
   /** With one record for each round trip, the first ones would take eight minutes. */
   @Test
+  @InLongRuns
   void queueWithOneHandlerKeepsUpAndGetsLargeRecords() {
     send(5_000, BUSY, "small");
     queue().startBlocking(this::note);

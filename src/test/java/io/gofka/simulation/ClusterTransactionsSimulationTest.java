@@ -88,6 +88,7 @@ class ClusterTransactionsSimulationTest {
   }
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     check(Seeds.kept("transaction-seeds.txt"), Blackouts.NONE);
     check(Seeds.kept("blackout-seeds.txt"), Blackouts.WITHOUT_FSYNC);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.simulation.CompactionSimulation.Result;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class CompactionSimulationTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     assertEquals(
         CompactionSimulation.run(1, false).hash(), CompactionSimulation.run(1, true).hash());

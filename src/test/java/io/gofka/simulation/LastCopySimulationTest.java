@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.simulation.LastCopySimulation.Result;
 import io.gofka.simulation.LastCopyWorkload.Situation;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -21,6 +22,7 @@ class LastCopySimulationTest {
   private static final Seeds REPAIR_DAYS = Seeds.of(2, 30, 40);
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(Seeds.kept("last-copy-seeds.txt"), LastCopySimulation::run);
   }
@@ -49,7 +51,7 @@ class LastCopySimulationTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     for (long seed = 0; seed < 3; seed++) {
       assertEquals(

@@ -51,6 +51,7 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(
         Seeds.kept("first-batch-seeds.txt"), ReplicationSimulation::runWithShortLivedProducers);

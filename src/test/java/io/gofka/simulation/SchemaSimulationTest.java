@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.simulation.SchemaSimulation.Result;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class SchemaSimulationTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void changeThatIsAppendedAtAnyOffsetIsFound() {
     String finding = new MutantHunt(Hunter.SCHEMAS).find(SchemaMutants.all().get(0));
 

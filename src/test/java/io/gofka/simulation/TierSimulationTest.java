@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.simulation.TierSimulation.Result;
 import io.gofka.simulation.TierWorkload.Situation;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.EnumMap;
@@ -20,6 +21,7 @@ class TierSimulationTest {
   private static final Seeds SEEDS = Seeds.of(1, 6, 150);
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     SeedResult.checkAll(Seeds.kept("tier-seeds.txt"), TierSimulation::run);
   }

@@ -7,7 +7,7 @@ import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Each commit uses up a producer epoch, so an instance can get a new producer id every few minutes.
  */
-@InCi
+@InLongRuns
 class EpochRolloverTest {
   private static final Topic<String, String> WORDS = Topic.ofStrings("words");
   private static final Topic<String, String> COUNTS = Topic.ofStrings("counts");

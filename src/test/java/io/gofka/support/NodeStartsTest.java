@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeStartsTest {
   @Test
+  @InCi
   void onlyTestNodeStartsANode() {
     Set<String> starters =
         new ClassFileImporter()

@@ -10,6 +10,7 @@ import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -156,6 +157,7 @@ class DoctorClusterTest {
 
   /** With the default timeout, because the doctor waits a part of it for the missing broker. */
   @Test
+  @InLongRuns
   void clusterIsCheckedThoughOneBrokerIsNotReached() {
     AtomicReference<Doctor> last = new AtomicReference<>();
     Await.slowlyUntil(
@@ -173,6 +175,7 @@ class DoctorClusterTest {
 
   /** With the default timeout, because the doctor waits a part of it for the missing nodes. */
   @Test
+  @InLongRuns
   void lostQuorumIsNamedWithTheNodesThatDoNotAnswer() {
     awaitProblems();
     nodes.get(1).kill();
@@ -195,6 +198,7 @@ class DoctorClusterTest {
   }
 
   @Test
+  @InLongRuns
   void doctorAndLogLeadAControllerWithAnEmptyDiskToANewVote() throws Exception {
     awaitProblems();
     nodes.get(2).stop();

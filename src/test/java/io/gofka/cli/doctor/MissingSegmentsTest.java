@@ -9,6 +9,7 @@ import io.gofka.log.partition.MissingStart;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import java.io.IOException;
@@ -133,6 +134,7 @@ class MissingSegmentsTest {
   }
 
   @Test
+  @InLongRuns
   void logWithAnotherGapStaysUnchangedAndTheDoctorFails() throws Exception {
     writeFourSegmentsAndStop("delete");
     Files.delete(file(0, ".log"));

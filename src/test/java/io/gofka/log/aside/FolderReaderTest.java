@@ -14,6 +14,7 @@ import io.gofka.platform.disk.ForwardingDisk;
 import io.gofka.protocol.message.ListSetAsideResponse.ListedFolder;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.protocol.message.ReadSetAsideResponse;
+import io.gofka.support.InCi;
 import io.gofka.tools.aside.BrokerFolder;
 import io.gofka.tools.aside.FolderRecords;
 import io.gofka.tools.aside.Outcome;
@@ -260,6 +261,7 @@ class FolderReaderTest {
   }
 
   @Test
+  @InCi
   void transactionsOfMoreBatchesThanAreRememberedGetTheirOutcomes() throws IOException {
     List<String> expected = new ArrayList<>(List.of("never OPEN", "late ABORTED"));
     transactional(100, "never");

@@ -9,6 +9,7 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.support.Amount;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,7 +80,7 @@ public class DiskFaultTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void everyFlippedBitIsFoundOrDoesNoHarm() throws IOException {
     DamagedLog log = smallLog(1);
     SortedMap<String, byte[]> image = log.image();

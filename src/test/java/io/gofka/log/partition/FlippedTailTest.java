@@ -14,6 +14,7 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ class FlippedTailTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false"})
+  @InCi
   void bitInRecordsCostsTheirBatchAndEveryOtherBitIsCorrected(boolean isSynced, boolean startSyncs)
       throws IOException {
     write(plain(), plain(), Batches.transactional(7, 0, 0, 0, "v"), marker(), plain(), plain());

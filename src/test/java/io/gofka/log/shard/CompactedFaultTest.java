@@ -18,6 +18,7 @@ import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Amount;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -197,6 +198,7 @@ class CompactedFaultTest {
   }
 
   @Test
+  @InLongRuns
   void flippedBitOfASmallFileIsFoundOrDoesNoHarm() {
     Random random = new Random(SEED);
     forEachSmallFile(

@@ -10,6 +10,7 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.mirror.verify.CommittedLog.Entry;
 import io.gofka.mirror.verify.MissingRecords.Rules;
 import io.gofka.mirror.verify.Verification.Side;
+import io.gofka.support.InCi;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -280,6 +281,7 @@ class MissingRecordsTest {
   }
 
   @Test
+  @InCi
   void everyKeyGetsItsLastValueOrIsNamedAsUnsure() {
     int recoveredDeletions = 0;
     int unsureKeys = 0;

@@ -31,6 +31,7 @@ class ChainsOracleTest {
 
   /** In these chains, a reader that goes by its input's timestamps alone has late records. */
   @Test
+  @InLongRuns
   void readersWaitForTheirWriters() {
     Seeds.exactly(LongStream.of(8, 20, 24, 30, 32, 35, 52, 53))
         .forEach(seed -> check(Chains.of(seed)));
@@ -55,6 +56,7 @@ class ChainsOracleTest {
   }
 
   @Test
+  @InLongRuns
   void hoursAreExactWhenTheReaderMayNotReadTheStatusOfTheWriter() {
     check(HOURS.in(Chain.PLAIN.withDenied(Set.of(1))));
   }
@@ -70,6 +72,7 @@ class ChainsOracleTest {
   }
 
   @Test
+  @InLongRuns
   void readerThatRestartsWaitsForTheWriterThatIsDown() {
     Scenario scenario = ChainExamples.oneOfTwoWritersIsDown();
     check(scenario);

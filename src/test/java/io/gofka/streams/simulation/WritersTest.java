@@ -23,6 +23,7 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.task.TopicShape;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -185,6 +186,7 @@ class WritersTest {
   }
 
   @Test
+  @InLongRuns
   void withoutReadAWriterWithRareResultsMayBeDownForTheWholeWait() {
     chain.clusterOf("second").forbid("first.streams");
     Streams rare = summing("first", "in", 10, "mid");

@@ -29,6 +29,7 @@ import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.state.KeyRange;
 import io.gofka.support.Amount;
+import io.gofka.support.InCi;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,6 +212,7 @@ class BatchTest {
 
   @ParameterizedTest
   @EnumSource
+  @InCi
   void windowsThatCloseTogetherTakeManyBatches(Before before) {
     int windows = before.compareTo(Before.CALL) <= 0 ? Amount.of(10_000, 1_000_000) : 10_000;
     long limitBytes = 256 * 1024;

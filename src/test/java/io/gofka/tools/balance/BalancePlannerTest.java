@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
 import io.gofka.support.ThreadWork;
 import io.gofka.tools.balance.BalancePlan.Move;
@@ -324,6 +325,7 @@ class BalancePlannerTest {
   }
 
   @Test
+  @InCi
   void largeClusterIsPlannedWithLittleWork() {
     Random random = new Random(1);
     for (int id = 0; id < 12; id++) {

@@ -11,6 +11,7 @@ import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ class ReadableAgainTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @InCi
   void eachRecordKeepsItsOutcomeOnEachReplica(int seed) throws IOException {
     random = new Random(new Random(seed).nextLong());
     String segmentBytes = random.nextBoolean() ? "1000" : "100000";

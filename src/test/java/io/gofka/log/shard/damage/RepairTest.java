@@ -17,6 +17,7 @@ import io.gofka.log.shard.TieredShards;
 import io.gofka.log.shard.damage.RottingShards.Consumed;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,6 +131,7 @@ class RepairTest {
   }
 
   @Test
+  @InCi
   void flippedBitsInTheHeadersOfNeighbouringBatchesAreRepaired() throws IOException {
     start(2);
     for (int bit = 0; bit < RecordBatch.BASE_TIMESTAMP_AT * Byte.SIZE; bit++) {

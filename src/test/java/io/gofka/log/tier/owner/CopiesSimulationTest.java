@@ -15,6 +15,7 @@ import io.gofka.metadata.recovery.RecoveryPlan;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
+import io.gofka.support.InCi;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ public class CopiesSimulationTest {
   }
 
   @Test
+  @InCi
   void seedsThatFailedOnceDoSoNoMore() {
     Seeds.kept("copies-seeds.txt").inParallel(CopiesSimulationTest::run);
   }

@@ -25,6 +25,7 @@ import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -417,6 +418,7 @@ class OwnerShellTest {
   }
 
   @Test
+  @InLongRuns
   void thousandsOfRestartsKeepTheMetadataBoundedAndRaiseNoAlarm() {
     fill();
     for (int i = 0; i < Lineage.MAX_RUNS; i++) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.schema.SchemaType;
+import io.gofka.support.InCi;
 import io.gofka.tools.admin.Acl;
 import io.gofka.tools.clusterfile.ClusterFile;
 import io.gofka.tools.clusterfile.ClusterFileException;
@@ -259,6 +260,7 @@ class ClusterFileReaderTest {
   }
 
   @Test
+  @InCi
   void smallFileThatExpandsTooFarIsRefused() throws IOException {
     Files.writeString(folder.resolve("s.avsc"), "\"int\"" + " ".repeat(1 << 20));
     String acls = "acls: [{principal: [%s], allow: [%s], topic: [%s]}]";

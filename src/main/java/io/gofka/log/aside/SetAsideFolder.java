@@ -20,8 +20,8 @@ import java.util.UUID;
  * that are not served. It has Kafka's segments and a {@link SetAsideNote}. A folder that was a
  * whole log also has that log's other files, and its segments may be damaged.
  *
- * <p>A folder gets its name only when it is complete, and its segments never change. Release 0.3.0
- * ignores both suffixes. All methods with a {@link Disk} block.
+ * <p>A folder gets its name only when it is complete, and its segments never change. All methods
+ * with a {@link Disk} block.
  *
  * @param note as stored, or else as the files show it, with {@link SetAsideReason#UNKNOWN}
  * @param segments their paths on the disk, in the order of their offsets

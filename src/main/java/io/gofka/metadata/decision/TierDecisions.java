@@ -97,7 +97,7 @@ final class TierDecisions {
         && ownership.lastClaim().equals(BucketOwnership.Claim.NONE);
   }
 
-  /** Until the first mark, a broker of release 0.2.0 may empty any deleted folder. */
+  /** Until the first mark, a broker of release 0.5.0 may empty any deleted folder. */
   private static boolean mayForget(TiersImage tiers, String folder) {
     DeletedFolder deleted = tiers.deletedFolders().get(folder);
     return deleted != null && (deleted.isEmptying() || tiers.ownership().lastMark().isEmpty());

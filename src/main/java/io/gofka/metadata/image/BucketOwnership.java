@@ -8,8 +8,7 @@ import java.util.Optional;
  * the bucket, and for how long it has been.
  *
  * @param location of the bucket in the last finished round; empty before the first
- * @param lastMark of the last finished round, or of round 0 after a recovery before the first
- *     round. Present only when no node is older than 0.3.0.
+ * @param lastMark of the last finished round, or of round 0 after a recovery before the first round
  * @param quietMs a clock that advances only with rounds that find no conflict
  * @param lastClaim the waits of all objects begin again with it
  * @param foreignSigns some of the marks or uploads that reveal a copy; they stay until a claim

@@ -8,8 +8,7 @@ import java.util.UUID;
 
 /**
  * The highest schema id that any {@code _schemas} of this cluster has had. It is stored as settings
- * under a name that no topic can have: clients can neither see nor change them, and nodes of
- * release 0.2.0 keep them.
+ * under a name that no topic can have, so clients can neither see nor change them.
  *
  * @param topicId the topic that has {@code id}
  * @param earlierId the highest id of the topics before that topic

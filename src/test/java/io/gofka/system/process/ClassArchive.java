@@ -78,12 +78,9 @@ public final class ClassArchive {
       throw new IOException(result.all());
     }
     Path ofNodes = folder.resolve(OF_NODES.getFileName());
-    if (!Files.exists(ofNodes)) { // The jar of 0.2.0 makes one archive for both.
-      Files.copy(made, ofNodes);
-    } else { // The demo compares the length in this file.
-      Files.move(
-          Path.of(ofNodes + ".crc"), Path.of(OF_NODES + ".crc"), StandardCopyOption.ATOMIC_MOVE);
-    }
+    // The demo compares the length in this file.
+    Files.move(
+        Path.of(ofNodes + ".crc"), Path.of(OF_NODES + ".crc"), StandardCopyOption.ATOMIC_MOVE);
     Files.move(made, OF_COMMANDS, StandardCopyOption.ATOMIC_MOVE);
     return ofNodes;
   }

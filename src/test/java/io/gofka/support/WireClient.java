@@ -135,8 +135,14 @@ public final class WireClient implements AutoCloseable {
   /** Sends the batches as they are, and waits for all replicas that are in sync. */
   public PartitionProduceResponse produce(TopicPartition to, MemoryRecords records)
       throws IOException {
+    return produce(to, records, new ProduceRequestData());
+  }
+
+  /** The same in a request that has other fields already, such as a transactional id. */
+  public PartitionProduceResponse produce(
+      TopicPartition to, MemoryRecords records, ProduceRequestData request) throws IOException {
     var batches = new PartitionProduceData().setIndex(to.partition()).setRecords(records);
-    var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(Hang.LIMIT_MS);
+    request.setAcks((short) -1).setTimeoutMs(Hang.LIMIT_MS);
     request
         .topicData()
         .add(new TopicProduceData().setName(to.topic()).setPartitionData(List.of(batches)));

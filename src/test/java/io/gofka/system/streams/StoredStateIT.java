@@ -39,9 +39,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Applications go on with the state that earlier releases have stored.
  *
  * <p>{@code streams.zip} has the data directory of a node of release 0.5.0, and a state folder for
- * each of three {@link StoredShop}s. Release 0.2.0 has run {@code v020}, and release 0.3.0 has run
- * {@code v030} and {@code doubted}. Each has read a brand, an item, three orders and an event.
- * Release 0.5.0 has then given {@code doubted} heartbeats, and has stored a doubt about them.
+ * each of four {@link StoredShop}s. Releases 0.2.0 to 0.4.0 have run {@code v020} to {@code v040},
+ * and 0.3.0 has also run {@code doubted}. Each has read a brand, an item, three orders and an
+ * event. Release 0.5.0 has then given {@code doubted} heartbeats, and has stored a doubt about
+ * them.
  */
 class StoredStateIT {
   private static final long MEMORY_BYTES = 16 << 20;
@@ -76,7 +77,7 @@ class StoredStateIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"v020", "v030"})
+  @ValueSource(strings = {"v020", "v030", "v040"})
   void stateIsRestoredFromTheChangelogs(String name) {
     var shop = new StoredShop(kafka, name);
 
@@ -84,7 +85,7 @@ class StoredStateIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"v020", "v030"})
+  @ValueSource(strings = {"v020", "v030", "v040"})
   void stateFolderIsKept(String name) {
     var shop = new StoredShop(kafka, name);
     var brands = new TopicPartition("%s.%1$s-brands.changelog".formatted(name), 0);

@@ -3,11 +3,13 @@ package io.gofka.system.upgrade;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.upgrade.Sample.CLUSTER;
+import static io.gofka.system.upgrade.Sample.COPIES;
 import static io.gofka.system.upgrade.Sample.JOBS;
 import static io.gofka.system.upgrade.Sample.ORDERS;
 import static io.gofka.system.upgrade.Sample.RATES;
 import static io.gofka.system.upgrade.Sample.SINGLE;
 import static io.gofka.system.upgrade.Sample.TIERED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,16 +43,22 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -62,6 +70,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 class ReleasedDataIT {
   private static final String SAMPLES = "io.gofka.system.upgrade.Sample#ALL";
+  static final List<Sample> EARLIER_SAMPLES = Sample.ALL.subList(0, Sample.ALL.size() - 1);
   private static final Map<String, String> COMMITTED = Map.of("isolation.level", "read_committed");
 
   @TempDir Path folder;
@@ -75,10 +84,15 @@ class ReleasedDataIT {
     open(sample, End.STOPPED);
   }
 
+  @Test
+  void clusterOfTheLastReleaseThatWasKilledAsAWholeOpens() throws Exception {
+    open(Sample.ALL.getLast(), End.KILLED);
+  }
+
   @InLongRuns
   @ParameterizedTest
-  @FieldSource(SAMPLES)
-  void clusterThatWasKilledAsAWholeOpens(Sample sample) throws Exception {
+  @FieldSource("EARLIER_SAMPLES")
+  void clusterOfAnEarlierReleaseThatWasKilledAsAWholeOpens(Sample sample) throws Exception {
     open(sample, End.KILLED);
   }
 
@@ -130,8 +144,11 @@ class ReleasedDataIT {
     if (sample.has(Kind.BACKUP)) {
       assertBackupIsRestored(sample);
     }
+    SampleWriter.awaitInSync(admin);
     if (sample.has(Kind.DAMAGE_AND_SET_ASIDE_RECORDS)) {
       assertDamageAndSetAsideRecords();
+    } else {
+      assertEquals(new JsonArray(), setAsideFolders());
     }
     if (sample.has(Kind.KEY_ORDER)) {
       assertHas("gofka.share.key.order", gofka(0, "export --only groups=ordered -b " + CLUSTER));
@@ -171,6 +188,7 @@ class ReleasedDataIT {
     assertEquals(TransactionState.COMPLETE_ABORT, stored.get("ended").state());
     var open = stored.get("open");
     assertEquals(TransactionState.ONGOING, open.state());
+    assertRepeatedBatchIsRecognised(open);
     var commit =
         new EndTxnRequestData()
             .setTransactionalId("open")
@@ -196,6 +214,24 @@ class ReleasedDataIT {
     assertEquals(7, committed(admin, "copier", ORDERS));
   }
 
+  /** The batch follows two transactions, each with a record and a marker. */
+  private void assertRepeatedBatchIsRecognised(TransactionDescription open) throws Exception {
+    var batch =
+        MemoryRecords.withTransactionalRecords(
+            Compression.NONE,
+            open.producerId(),
+            (short) open.producerEpoch(),
+            0,
+            new SimpleRecord(clock.timestampMs(), "open".getBytes(UTF_8)));
+    var topic = get(admin.describeTopics(List.of(ORDERS.topic())).allTopicNames());
+    int leaderId = topic.get(ORDERS.topic()).partitions().getFirst().leader().id();
+    try (var leader = new WireClient(Sample.address(leaderId))) {
+      var answer =
+          leader.produce(ORDERS, batch, new ProduceRequestData().setTransactionalId("open"));
+      assertEquals(4, answer.baseOffset(), answer::toString);
+    }
+  }
+
   private void assertGroups() throws Exception {
     for (String group : List.of("classic", "consumer", "streams")) {
       assertEquals(3, committed(admin, group, JOBS), group);
@@ -205,6 +241,7 @@ class ReleasedDataIT {
     assertEquals(GroupType.CONSUMER, groups.get("consumer").type());
     var streams = get(admin.describeStreamsGroups(List.of("streams")).all()).get("streams");
     assertEquals(List.of(JOBS.topic()), streams.subtopologies().iterator().next().sourceTopics());
+    assertReads(CLUSTER, Map.of(), COPIES, "done", "again", "done too");
     assertEquals(List.of("again#2"), waitingJobs(CLUSTER));
   }
 
@@ -274,8 +311,7 @@ class ReleasedDataIT {
   private static void assertDamageAndSetAsideRecords() {
     assertHas("Damaged: damaged-0 on broker 1, offset 1", gofka(1, "scrub --status -b " + CLUSTER));
     assertReads(CLUSTER, Map.of(), new TopicPartition("diverged", 0), "before", "after");
-    JsonArray folders =
-        new JsonObject(gofka(0, "set-aside --json -b " + CLUSTER)).getJsonArray("folders");
+    JsonArray folders = setAsideFolders();
     assertEquals(1, folders.size(), folders::encode);
     String[] print = {
       "set-aside", "print", folders.getJsonObject(0).getString("folder"), "--json", "-b", CLUSTER
@@ -285,6 +321,10 @@ class ReleasedDataIT {
         List.of("dropped"),
         printed.out().lines().map(line -> new JsonObject(line).getString("value")).toList(),
         printed::all);
+  }
+
+  private static JsonArray setAsideFolders() {
+    return new JsonObject(gofka(0, "set-aside --json -b " + CLUSTER)).getJsonArray("folders");
   }
 
   private void sendNew(Producer<String, String> producer, TopicPartition to) throws Exception {

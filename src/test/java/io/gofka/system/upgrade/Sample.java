@@ -80,6 +80,7 @@ record Sample(String version, EarlierRelease release, Kind newest) {
 
   static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   static final TopicPartition JOBS = new TopicPartition("jobs", 0);
+  static final TopicPartition COPIES = new TopicPartition("copies", 0);
   static final TopicPartition RATES = new TopicPartition("rates", 0);
   static final TopicPartition TIERED = new TopicPartition("tiered", 0);
   static final ClientQuotaEntity SHOP = new ClientQuotaEntity(Map.of("user", "shop"));

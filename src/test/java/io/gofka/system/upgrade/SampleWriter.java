@@ -3,6 +3,7 @@ package io.gofka.system.upgrade;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.upgrade.Sample.CLUSTER;
+import static io.gofka.system.upgrade.Sample.COPIES;
 import static io.gofka.system.upgrade.Sample.JOBS;
 import static io.gofka.system.upgrade.Sample.ORDERS;
 import static io.gofka.system.upgrade.Sample.RATES;
@@ -136,13 +137,13 @@ final class SampleWriter {
     }
     storeOpenTransaction();
 
-    awaitInSync();
+    awaitInSync(admin);
     nodes.values().forEach(node -> node.signal("STOP")); // No node sees another node's end.
     nodes.values().forEach(ForkedProcess::kill);
     pack(End.KILLED);
     start(ALL_IDS);
     removeAclOfTheClusterFile(); // Release 0.3.0 applies the whole file at each start.
-    awaitInSync();
+    awaitInSync(admin);
     stop(ALL_IDS);
     pack(End.STOPPED);
   }
@@ -182,8 +183,7 @@ final class SampleWriter {
   }
 
   private void storeStreamsGroup() throws Exception {
-    var copies = new TopicPartition("copies", 0);
-    create(copies, Sample.CLUSTER_IDS, Map.of());
+    create(COPIES, Sample.CLUSTER_IDS, Map.of());
     var settings = new Properties();
     settings.setProperty("bootstrap.servers", CLUSTER);
     settings.setProperty("application.id", "streams");
@@ -191,10 +191,10 @@ final class SampleWriter {
     settings.setProperty("state.dir", TestFolders.create("streams-state").toString());
     KafkaStreams instance =
         StreamsApplication.create(
-            settings, builder -> builder.stream(JOBS.topic()).to(copies.topic()));
+            settings, builder -> builder.stream(JOBS.topic()).to(COPIES.topic()));
     try {
       instance.start();
-      KafkaClients.readAll(CLUSTER, copies, 3);
+      KafkaClients.readAll(CLUSTER, COPIES, 3);
     } finally {
       instance.close(
           CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP)
@@ -288,7 +288,7 @@ final class SampleWriter {
         List.of(1, 2),
         Map.of("unclean.leader.election.enable", "true", "min.insync.replicas", "1"));
     KafkaClients.send(CLUSTER, diverged, List.of("before"));
-    awaitInSync();
+    awaitInSync(admin);
     stop(List.of(2));
     KafkaClients.send(Sample.address(1), diverged, List.of("dropped"));
     stop(List.of(1));
@@ -298,7 +298,7 @@ final class SampleWriter {
     start(List.of(2));
     KafkaClients.send(Sample.address(2), diverged, List.of("after"));
     start(List.of(1));
-    awaitInSync();
+    awaitInSync(admin);
     gofka(1, "scrub damaged -b " + CLUSTER);
   }
 
@@ -325,7 +325,7 @@ final class SampleWriter {
                 == offset);
   }
 
-  private void awaitInSync() {
+  static void awaitInSync(Admin admin) {
     Await.slowlyUntil(
         () -> "all replicas are in sync",
         () -> {

@@ -798,8 +798,8 @@
         <configuration>
           <excludedGroups>${test.excluded.tags}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
-          <runOrder>reversealphabetical</runOrder>
+          <!-- Begins with ArchitectureTest: started last, a long test leaves the other processes idle. -->
+          <runOrder>alphabetical</runOrder>
           <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber} -Djdk.net.hosts.file=target/hosts-${surefire.forkNumber}</argLine>
           <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
           <statelessTestsetInfoReporter>
@@ -823,7 +823,7 @@
           </includes>
           <excludedGroups>${test.excluded.tags}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <runOrder>reversealphabetical</runOrder> <!-- As above. -->
+          <runOrder>reversealphabetical</runOrder> <!-- Begins with the upgrades, which build the last release. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber} -Djdk.net.hosts.file=target/hosts-${surefire.forkNumber}</argLine>
           <statelessTestsetInfoReporter>
             <disable>true</disable>
@@ -1876,8 +1876,10 @@
       <properties>
         <compiler.strict>true</compiler.strict>
         <full.compile.phase>test-compile</full.compile.phase>
+        <!-- Names of Java files that Error Prone leaves out, without the suffix and separated by |. -->
+        <lint.skipped/>
         <!-- An early return of List.of() is usual here. -->
-        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone>
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.*|.*/(${lint.skipped})[.]java -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone>
       </properties>
       <build>
         <plugins>

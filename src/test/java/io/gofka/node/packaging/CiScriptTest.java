@@ -2,6 +2,7 @@ package io.gofka.node.packaging;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Hang;
@@ -115,6 +116,26 @@ class CiScriptTest {
     assertEquals(2, result.exitCode());
     assertEquals("", result.out());
     assertTrue(result.err().contains(message), result::err);
+  }
+
+  @Test
+  @Needs(Need.GIT)
+  void linterGetsTheFilesSinceTheLastReleaseAndInTheLongRunAllFiles() throws IOException {
+    writeScript("mvnw", "printf '%s\\n' \"$@\"");
+    writeScript(
+        "release",
+        """
+        cd "$(dirname "$0")" && mkdir src && touch src/{Released,Changed}.java
+        git init -q && git add src && git -c user.name=test -c user.email=test commit -qm release
+        echo "## 1.0.0 (2027-01-01, commit $(git rev-parse --short HEAD))" > CHANGELOG.md
+        echo changed > src/Changed.java && touch src/New.java
+        """);
+    assertFalse(run("-q").out().contains("-Dlint.skipped"), "without the release's commit");
+
+    ForkedProcess.run(List.of(project.resolve("release").toString()), Hang.LIMIT);
+
+    assertTrue(run("-q").out().contains("-Dlint.skipped=Released\n"));
+    assertFalse(run("-Dgofka.long").out().contains("-Dlint.skipped"));
   }
 
   @Test

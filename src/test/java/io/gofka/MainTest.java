@@ -8,6 +8,7 @@ import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.cli.InputWatch;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -79,6 +80,7 @@ class MainTest {
   }
 
   @Test
+  @InLongRuns
   void portInUseHasItsOwnExitCodeOnlyInADemo() throws Exception {
     try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path file = folder.resolve("node.yaml");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.EmbeddedNode;
 import io.gofka.Main;
 import io.gofka.common.Loggers;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real node whose heap is filled by its own process, which has no option to end then. */
-@InCi
+@InLongRuns
 class MemoryWatchTest {
   @TempDir Path folder;
 
@@ -98,7 +97,6 @@ class MemoryWatchTest {
     assertEnded(run("full", "-XX:+UseG1GC"));
   }
 
-  @InLongRuns
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseParallelGC"})
   void nodeEndsWithOtherCollectors(String collector) throws IOException {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.internals.Contexts;
 import io.gofka.support.Amount;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@InCi
+@InLongRuns
 class StopUnderLoadTest {
   private static final int MAX_HOLD_MS = 7;
 

@@ -10,7 +10,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** UnregisterController for a controller that is no voter. */
-@InCi
+@InLongRuns
 class UnregisteredControllerTest {
   private final int voterPort = Ports.free();
   private final TestNode voter = node(1, voterPort).with("server.roles", "broker, controller");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Amount;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A crash before and after every effect of each scenario: see {@link KillPoints}. */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class KillPointTest {
   /** CI takes every third effect, and the long run all effects. */
   private static final int STRIDE = Amount.of(3, 1);

@@ -237,6 +237,7 @@ class DoctorClusterTest {
   }
 
   @Test
+  @InLongRuns
   void visualizerIsCheckedAndBundledThoughItIsNotInTheMetadata(@TempDir Path folder)
       throws Exception {
     TestNode visualizer =

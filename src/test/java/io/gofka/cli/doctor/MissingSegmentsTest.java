@@ -116,6 +116,7 @@ class MissingSegmentsTest {
   }
 
   @Test
+  @InLongRuns
   void compactedTopicWaitsForTheRemedyThatTheLogNames() throws Exception {
     writeFourSegmentsAndStop("compact");
     Files.delete(file(0, ".log"));

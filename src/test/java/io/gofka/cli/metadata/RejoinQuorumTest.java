@@ -8,6 +8,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.tls.LogLines;
 import io.gofka.metadata.raft.shell.RaftShell;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -113,6 +114,7 @@ class RejoinQuorumTest {
 
   @ParameterizedTest
   @ValueSource(strings = {".entries", ".snapshot", "identity"})
+  @InLongRuns
   void commandThatTheErrorNamesGivesTheControllerItsMetadataAndANewVote(String damagedFile)
       throws Exception {
     start(3, damagedFile.equals(".snapshot") ? MANY_SNAPSHOTS : Map.of());

@@ -16,7 +16,7 @@ import io.gofka.metadata.raft.PeerAddresses;
 import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The links between two nodes, cut and slowed on purpose by one of them. */
-@InCi
+@InLongRuns
 class LinkFaultsTest {
   private static final BrokerHeartbeat HEARTBEAT = new BrokerHeartbeat(1, 2, 3, false, false);
 

@@ -17,6 +17,7 @@ import io.gofka.common.tls.TlsMaterial;
 import io.gofka.common.tls.TlsSettings;
 import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -190,6 +191,7 @@ class NodeTlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+  @InLongRuns
   void clientResumesNoSessionOfACaThatWasRemoved(String protocol) throws IOException {
     NodeTls own = tls("b", node(CA), CA, protocol).orElseThrow();
     client.vertx.runOnContext(v -> own.watch(client.vertx));

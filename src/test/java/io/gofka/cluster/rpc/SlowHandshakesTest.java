@@ -16,7 +16,7 @@ import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose connections take longer to open than a caller waits. */
-@InCi
+@InLongRuns
 class SlowHandshakesTest {
   private static final int ANSWER_TIMEOUT_MS = 500;
   private static final ClusterSecret SECRET =

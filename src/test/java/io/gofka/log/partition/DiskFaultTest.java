@@ -8,7 +8,6 @@ import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.support.Amount;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -111,7 +110,7 @@ public class DiskFaultTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void smallFilesTornAtAnyByteAreMadeAnewOrRefused() throws IOException {
     DamagedLog log = smallLog(2);
     SortedMap<String, byte[]> image = log.image();
@@ -140,7 +139,7 @@ public class DiskFaultTest {
   }
 
   @Test
-  @InCi
+  @InLongRuns
   void lastBytesOfALogTornAnywhereCostOnlyWhatWasNotDurable() throws IOException {
     DamagedLog log = new DamagedLog(3, 1 << 20);
     for (int i = 0; i < 24; i++) {

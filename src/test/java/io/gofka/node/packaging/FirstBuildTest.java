@@ -4,7 +4,7 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * jar, and finishes when the file {@code outcome} has its exit code. The stand-in for {@code java
  * -jar} prints the jar and its input.
  */
-@InCi
 @Needs(Need.UNIX)
+@InLongRuns
 class FirstBuildTest {
   private static final String SOURCE = "src/main/java/io/gofka/node/packaging/FirstBuild.java";
 

@@ -151,6 +151,7 @@ class WritersTest {
   }
 
   @Test
+  @InLongRuns
   void withoutReadOnTheWritersStatusTheChainIsExactAndNamesTheAcl() {
     chain.clusterOf("second").forbid("first.streams");
     List<String> warnings =

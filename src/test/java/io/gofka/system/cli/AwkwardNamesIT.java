@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.HelpTextsTest;
 import io.gofka.support.Hang;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.PosixShell;
@@ -112,6 +113,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void membersSchemasAndColumnsArePrintedWithoutControlCharacters() throws Exception {
     String column = "\"" + FOR_TERMINALS + "\"";
     Path csv = Files.writeString(files.resolve("rows.csv"), "id," + column + "\n1," + column);
@@ -133,6 +135,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void terminalGetsNoControlCharacterOfARecord() throws Exception {
     for (String options :
         List.of(
@@ -151,6 +154,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void pipeGetsValuesAsTheyAreAndTheNamesOfHeadersEscaped() {
     List<String> values = cluster.line("consume --value-format=text --limit=3 --", TOPIC);
     List<String> details = cluster.line("consume --details --limit=2 --", TOPIC);
@@ -160,6 +164,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void jsonHasTheNamesAsTheyAre() {
     var groups =
         new JsonObject(printedBy(cluster.line("groups describe --json --", FOR_TERMINALS)));
@@ -168,6 +173,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void helpAndTheUsersOwnFormatKeepTheirColours() throws Exception {
     String format = "--format=\\x1b[1m%o";
 
@@ -176,6 +182,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void printedCommandRestoresTheOffsetsOfAGroup() throws Exception {
     for (String group : NAMES) {
       List<String> words =
@@ -190,6 +197,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void doctorNamesTheRightThatAUserLacks() throws Exception {
     for (String group : List.of(FOR_SHELLS, AS_TEXT)) {
       assertPrints(
@@ -205,6 +213,7 @@ class AwkwardNamesIT {
   }
 
   @Test
+  @InLongRuns
   void refusalNamesTheCommandThatLiftsAProtection() throws Exception {
     String printed = printedBy(cluster.line("topics delete --yes", PROTECTED));
 

@@ -10,6 +10,7 @@ import com.google.protobuf.Int32Value;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.StringValue;
 import com.sun.net.httpserver.HttpServer;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.RegistryCalls;
 import io.gofka.system.ShareQueue;
@@ -94,6 +95,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void jsonIsEncodedByASchemaOfTheBrokersRegistryAndCopiedByteForByte() throws Exception {
     String from = topic("refunds");
     String to = topic("refunds-copy");
@@ -117,6 +119,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void copyToAProfileStopsAtASchemaIdThatItsRegistryCanNotRead() throws Exception {
     String from = topic("returns");
     String to = fresh("returns-copy");
@@ -231,6 +234,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void profileNamesTheClusterAndFileAndArgumentsArriveUnchangedInAnyLocale() throws Exception {
     String topic = topic("whole");
     Files.writeString(shell.folder().resolve("order.json"), "{\r\n  \"a\": 1\r\n}\r\n");
@@ -253,6 +257,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void openTransactionIsNamedAndItsRecordsCanBeFiltered() throws Exception {
     String topic = topic("held");
     String id = fresh("import");
@@ -298,6 +303,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void memberOfAQueueAcceptsOnlyWhatItPrintsAndTakesNothingBeyondItsLimit() throws Exception {
     try (var queue = new ShareQueue(FIXTURE.bootstrap()).create(Map.of())) {
       queue.send(IntStream.rangeClosed(1, 302).mapToObj(String::valueOf).toArray(String[]::new));
@@ -315,6 +321,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void groupGoesOnWhereItsMemberWasStopped() throws Exception {
     String topic = numbers("shared", 50);
     String group = fresh("member");
@@ -349,6 +356,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void blankLinesAreNoValuesOfASchema() throws Exception {
     String topic = numbers("typed", 1);
     shell.out("echo '\"int\"' > int.avsc && gofka schemas register " + topic + "-value int.avsc");
@@ -359,6 +367,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void timeIsNotTakenForAnOffset() throws Exception {
     String topic = numbers("timed", 3);
     for (String command :
@@ -372,6 +381,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void deletedRecordsAreNotCountedAsSkipped() throws Exception {
     String topic = numbers("pruned", 30);
     String reset = "gofka groups reset " + fresh("late") + " --topic " + topic;
@@ -389,6 +399,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void nothingIsDeletedWithoutAnAnswer() throws Exception {
     String topic = numbers("precious", 9);
     var unanswered = shell.run("gofka topics delete " + topic);
@@ -408,6 +419,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void misspeltNamesAreNoSuccess() throws Exception {
     String topic = topic("names");
     var unset = shell.run("gofka configs unset topic " + topic + " retentoin.ms");
@@ -420,6 +432,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void tabKeyFindsTopicsAndOptions() throws Exception {
     String topic = topic("found-by-tab");
     String tab =
@@ -437,6 +450,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void tabKeyQuotesNamesFromTheClusterAndDoesNotRunThem() {
     String script =
         """
@@ -449,6 +463,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void tabKeyFindsTheFileOfAServerButNoFileForTheSettingsOfATopic() {
     String script =
         """
@@ -462,6 +477,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void topicDecidesHowLargeARecordMayBe() throws Exception {
     String large = fresh("large");
     KafkaClients.createTopic(admin, large, 1, Map.of("max.message.bytes", "4000000"));
@@ -473,6 +489,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void clusterMayBeNamedByTheEnvironment() throws Exception {
     String topic = topic("environment");
     String names =
@@ -481,6 +498,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void measurementsTellRecordsAndPercentiles() throws Exception {
     String topic = topic("perf");
     JsonObject produced =
@@ -494,6 +512,7 @@ class CommandLineIT {
   }
 
   @Test
+  @InLongRuns
   void keySentOverHttpIsFoundInEveryPartitionAndReadByAProtoFile() throws Exception {
     String topic = topic("plain");
     JsonArray records =

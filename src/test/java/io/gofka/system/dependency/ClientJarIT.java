@@ -102,6 +102,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void jarHasNothingOfANodeOrThatCouldMeetTheLibrariesOfAProject() throws IOException {
     try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
       assertEquals(
@@ -113,6 +114,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void classesReferToNothingThatTheBuildLeavesOut() throws IOException {
     Map<String, String> missingWithUser = new TreeMap<>();
     try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
@@ -147,6 +149,7 @@ class ClientJarIT {
 
   /** The JVM would print a warning. */
   @Test
+  @InLongRuns
   void bundledLz4TriesNeitherNativeCodeNorUnsafe() {
     String jars = path(libraries(OF_MUTINY, VERTX_5));
 
@@ -180,6 +183,7 @@ class ClientJarIT {
 
   /** The class of the same name for Java 8 makes compression take half as long again. */
   @Test
+  @InLongRuns
   void lz4HasItsCodeForJava9AndLater() throws IOException {
     try (JarFile jar =
         new JarFile(BuiltJars.client().toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
@@ -190,6 +194,7 @@ class ClientJarIT {
   }
 
   @Test
+  @InLongRuns
   void methodsWithTypesOfVertxAreDeprecated() throws IOException {
     JavaClasses types;
     try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
@@ -225,6 +230,7 @@ class ClientJarIT {
 
   /** The JVM doesn't start if two of the modules have the same package. */
   @Test
+  @InLongRuns
   void programRunsOnTheModulePathBesideVertxAndTheJarForTests() {
     String jars = path(libraries(OF_MUTINY, VERTX_5, AVRO), BuiltJars.testing().toString());
 

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gofka.common.Loggers;
 import io.gofka.support.ClassesThatUse;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.EarlierRelease;
 import java.io.IOException;
 import java.net.URL;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A level or an appender that a user has set for a logger of the last release still reaches it. */
+@InLongRuns
 class LoggerNamesIT {
   /** Loggers of the last release whose only lines have gone with their feature. */
   private static final Set<String> WITHOUT_LINES =

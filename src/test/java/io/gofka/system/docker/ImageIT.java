@@ -174,6 +174,7 @@ class ImageIT {
   }
 
   @Test
+  @InLongRuns
   void runtimeHasEveryModuleThatTheJarRefersTo() throws IOException {
     Set<String> present =
         engine

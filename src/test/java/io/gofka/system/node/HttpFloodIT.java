@@ -10,6 +10,7 @@ import io.gofka.dashboard.admission.RawConnection;
 import io.gofka.dashboard.admission.RawConnection.Answer;
 import io.gofka.schema.rest.RestApi;
 import io.gofka.support.Amount;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -189,6 +190,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void sendersWithoutRightsAreRefusedBeforeTheirBodies() throws IOException {
     for (String route :
         List.of(
@@ -207,6 +209,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void largestRowsAtOnceAreCheckedOrRefused() throws IOException {
     String route = "POST " + API + "/topics/orders/file/check";
     for (JsonObject file :
@@ -234,6 +237,7 @@ class HttpFloodIT {
 
   /** The chunks of Fluent Bit with long lines, and with lines of one letter. */
   @Test
+  @InLongRuns
   void wholeChunksOfLogLinesAtOnceAreWrittenOrRefused() throws IOException {
     for (int letters : List.of(200, 1)) {
       String line =
@@ -262,6 +266,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void smallRequestsThatMakeManyRecordsHoldOnlyTheirShare() throws IOException {
     String series = "POST " + API + "/topics/orders/records";
     String large = JsonObject.of("value", "x".repeat(900_000), "times", 1_000).encode();
@@ -291,6 +296,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void headsOfStrangersHoldOnlyTheShareOfTheirHost() throws IOException {
     String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
     String lines = "a:b\r\n".repeat(6_000);
@@ -312,6 +318,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void readersWhoTakeNoAnswersHoldOnlyTheirShare() throws IOException {
     String route = "GET " + API + "/topics/orders/export?format=jsonl";
     assertTrue(ask("ann", route, "").body().length() > 900_000);
@@ -328,6 +335,7 @@ class HttpFloodIT {
   }
 
   @Test
+  @InLongRuns
   void pagesWithUnfinishedMessagesHoldOnlyTheirShare() throws IOException {
     String login = "{\"user\":\"nobody\",\"password\":\"nobody-password\"}";
     String cookie =

@@ -270,6 +270,7 @@ class CompactionIT {
    * with the controller's min.insync.replicas of 1.
    */
   @Test
+  @InLongRuns
   void keyThatWasDeletedWhileAReplicaWasAwayStaysDeletedWhenItLeads() throws Exception {
     BrokerSettings settings =
         BrokerSettings.ofCluster("deleted-keys", "256m").with("log.cleaner.backoff.ms", "100");

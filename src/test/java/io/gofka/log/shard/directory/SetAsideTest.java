@@ -20,6 +20,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.recovery.RecoveryPlanner;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -238,6 +239,7 @@ class SetAsideTest {
     "0,EIO,power", "0,EIO,kill", "0,EIO,none", "0,SHORT,none", "0,FULL,none",
     "3,EIO,power", "3,EIO,kill", "3,EIO,none", "3,SHORT,none", "3,FULL,none"
   })
+  @InLongRuns
   void failureAtAnyStepLosesNoRecord(int offset, Fault fault, String crash) throws IOException {
     int step = 0;
     do {

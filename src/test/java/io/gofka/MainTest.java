@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.chaos.demo.PortTakenException;
 import io.gofka.cli.InputWatch;
 import io.gofka.node.directory.FileDataDirectory;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real process, as far as it comes without serving anybody. */
-@InCi
+@InLongRuns
 class MainTest {
 
   @TempDir private Path folder;
@@ -80,7 +79,6 @@ class MainTest {
   }
 
   @Test
-  @InLongRuns
   void portInUseHasItsOwnExitCodeOnlyInADemo() throws Exception {
     try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path file = folder.resolve("node.yaml");

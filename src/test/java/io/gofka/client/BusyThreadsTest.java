@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.EmbeddedNode;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.node.TestVertx;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client doesn't depend on the worker threads of its user's Vert.x, which has only one. */
-@InCi
+@InLongRuns
 class BusyThreadsTest {
   private static final int HANDLERS = 64;
 

@@ -13,7 +13,7 @@ import io.gofka.streams.Aggregate;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Users' code runs on the executor that they have chosen, in its order. */
-@InCi
+@InLongRuns
 class ExecutorTest {
 
   private static GofkaCluster cluster;

@@ -5,7 +5,6 @@ import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.HostPort;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.SlowLink;
 import io.gofka.support.TestNode;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client with a broker that is 100 ms away. */
-@InCi
+@InLongRuns
 class SlowLinkTest {
   private static final int PARTITIONS = 24;
 
@@ -151,7 +150,6 @@ class SlowLinkTest {
 
   /** With one record for each round trip, the first ones would take eight minutes. */
   @Test
-  @InLongRuns
   void queueWithOneHandlerKeepsUpAndGetsLargeRecords() {
     send(5_000, BUSY, "small");
     queue().startBlocking(this::note);
@@ -160,7 +158,6 @@ class SlowLinkTest {
   }
 
   @Test
-  @InLongRuns
   void transactionalConsumerCopiesEachRecordOnce() {
     Topic<String, String> copies = Topic.ofStrings("copies-" + topic.name());
     await(kafka.admin().ensureTopic(copies.name(), 1));

@@ -13,7 +13,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Faults on purpose in a cluster of three controllers and two brokers, all in this process. */
-@InCi
+@InLongRuns
 class FaultsInClusterTest {
   private static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
   private static final List<String> BROKERS = List.of("b1", "b2");

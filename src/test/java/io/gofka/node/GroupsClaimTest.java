@@ -12,7 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.oauth.TestKey;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Logins that could escape an ACL or name another user are refused, or the operator is warned. */
-@InCi
+@InLongRuns
 class GroupsClaimTest {
   private static final String CLAIM = "login.oauth.groups_claim";
   private static final String REQUIRED = "login.oauth.groups_required";

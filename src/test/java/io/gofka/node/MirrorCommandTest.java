@@ -28,7 +28,7 @@ import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka mirror}, with a source that asks for a certificate and a password. */
-@InCi
+@InLongRuns
 class MirrorCommandTest {
   private static final String PASSWORD = "hush-hush";
   private static final String AWKWARD = PASSWORD + "\"; \\n $1 \\";

@@ -9,7 +9,7 @@ import io.gofka.common.tls.LogLines;
 import io.gofka.platform.port.HeldByConnection;
 import io.gofka.platform.port.PortWait;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.TestNode;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Linux gives outgoing connections the same ports that nodes listen at. */
-@InCi
 @Needs(Need.LINUX)
+@InLongRuns
 class OutgoingPortsTest {
   @RegisterExtension final TestNode node = TestNode.inMemory().startedByTest();
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.audit.AuditLines;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Staff may do everything with all topics, and guests nothing with the topic "cards". */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@InCi
+@InLongRuns
 class UserGroupsTest {
   private static final Set<String> BOTH = Set.of("orders", "cards");
 

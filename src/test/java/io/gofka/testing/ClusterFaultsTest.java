@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that are killed while clients go on. */
 @GofkaTest(nodes = 3)
-@InCi
+@InLongRuns
 class ClusterFaultsTest {
   @Test
   void clientsGoOnWhenTheLeaderIsKilled(GofkaCluster cluster, @FreshTopic String orders)

@@ -13,7 +13,7 @@ import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.common.tls.LogLines;
 import io.gofka.local.HeldPort;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** TLS, users and fixed ports, as Kafka's producer meets them. */
-@InCi
+@InLongRuns
 class SecuredClusterTest {
   private static void produce(Map<String, String> settings, String value) throws Exception {
     try (var producer =

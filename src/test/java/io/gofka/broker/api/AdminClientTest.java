@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The admin requests as Kafka's own client makes them and understands the answers. */
-@InCi
+@InLongRuns
 class AdminClientTest {
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private static final ConfigResource ALL_BROKERS =

@@ -29,7 +29,7 @@ import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.support.HeldTimers;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -57,7 +57,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of the page Chaos, on a node whose faults are real. */
-@InCi
+@InLongRuns
 class FaultsTest {
   private final Vertx vertx = TestVertx.forTest();
   private final HeldTimers timers = new HeldTimers(vertx);

@@ -12,7 +12,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.node.TestVertx;
 import io.gofka.protocol.ApiKey;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.BalancePlan;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the command makes of a cluster of three brokers, the third of which is new. */
-@InCi
+@InLongRuns
 class BalanceCommandTest {
   private final Vertx vertx = TestVertx.forTest();
   private final CommandLineCalls command = new CommandLineCalls();
@@ -307,7 +306,6 @@ class BalanceCommandTest {
   }
 
   @Test
-  @InLongRuns
   void runEndsWhenAnotherClientCancelsItsMoves() throws Exception {
     cluster.othersCancel = true;
     assertTrue(carryOut(movesToThree(2)).stopped());

@@ -32,7 +32,6 @@ import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people see of a cluster whose node answers as the test says. */
-@InCi
+@InLongRuns
 class ClusterCommandTest {
   private static final UUID DIRECTORY = new UUID(4, 4);
   private static final UUID OTHER_DIRECTORY = new UUID(5, 5);
@@ -469,7 +468,6 @@ class ClusterCommandTest {
 
   /** The connection must open within the timeout, in real time. */
   @Test
-  @InLongRuns
   void silenceEndsWithOneAndTellsOfTheControllers() {
     silent = true;
     assertEquals(1, run("brokers", "--timeout", "1"));

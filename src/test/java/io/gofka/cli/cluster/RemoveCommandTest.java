@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What {@code gofka cluster remove} and the active controller refuse. */
-@InCi
+@InLongRuns
 class RemoveCommandTest {
   private final List<TestNode> nodes = new ArrayList<>();
 
@@ -147,7 +146,6 @@ class RemoveCommandTest {
   }
 
   @Test
-  @InLongRuns
   void deadBrokerWithTheOnlyReplicaOfAHiddenTopicStays() throws Exception {
     start(2, 1);
     create("secret", 2);

@@ -1,10 +1,10 @@
 package io.gofka.cli.config;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@InCi
+@InLongRuns
 class LossWarningsTest extends LossScenario {
   @RegisterExtension
   static final TestNode NODE =

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.cli.CommandLineCalls;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands say about protected topics before the cluster refuses anything. */
-@InCi
+@InLongRuns
 class ProtectionInCommandsTest {
   private static final String RULE = "gofka.topic.policy.protected.pattern";
   private static final String WAY_OUT = "gofka.topic.policy.unprotected.pattern";

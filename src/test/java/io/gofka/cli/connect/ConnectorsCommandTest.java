@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
 import io.gofka.tools.connect.MockWorker;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code gofka connectors} with workers that are in every kind of trouble. */
-@InCi
+@InLongRuns
 class ConnectorsCommandTest {
   private static final String TRACE =
       "org.a.Outer: Failed\n\tat a.B.c(B.java:1)\nCaused by: org.b.Sql: Login with 4711 fails";

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Two nodes keep records forever by their files, and the file of the third node lacks that line.
  */
-@InCi
+@InLongRuns
 class DifferentDefaultsTest {
   private static final String RATE = "follower.replication.throttled.rate";
   private static final String LIST = "follower.replication.throttled.replicas";

@@ -12,7 +12,7 @@ import io.gofka.common.tls.TestCertificates;
 import io.gofka.protocol.message.DescribeNodesRequest;
 import io.gofka.protocol.message.DescribeNodesResponse;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The archive of {@code --bundle}. Every secret and record of these tests contains {@code hush}.
  */
-@InCi
+@InLongRuns
 class DoctorBundleTest {
   private static final String PLAIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required ";

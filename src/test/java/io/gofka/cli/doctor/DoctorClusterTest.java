@@ -9,7 +9,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The checks of a cluster of three nodes in three racks. */
-@InCi
+@InLongRuns
 class DoctorClusterTest {
   private final List<TestNode> nodes = new ArrayList<>();
   private final List<String> addresses =
@@ -157,7 +156,6 @@ class DoctorClusterTest {
 
   /** With the default timeout, because the doctor waits a part of it for the missing broker. */
   @Test
-  @InLongRuns
   void clusterIsCheckedThoughOneBrokerIsNotReached() {
     AtomicReference<Doctor> last = new AtomicReference<>();
     Await.slowlyUntil(
@@ -175,7 +173,6 @@ class DoctorClusterTest {
 
   /** With the default timeout, because the doctor waits a part of it for the missing nodes. */
   @Test
-  @InLongRuns
   void lostQuorumIsNamedWithTheNodesThatDoNotAnswer() {
     awaitProblems();
     nodes.get(1).kill();
@@ -198,7 +195,6 @@ class DoctorClusterTest {
   }
 
   @Test
-  @InLongRuns
   void doctorAndLogLeadAControllerWithAnEmptyDiskToANewVote() throws Exception {
     awaitProblems();
     nodes.get(2).stop();
@@ -237,7 +233,6 @@ class DoctorClusterTest {
   }
 
   @Test
-  @InLongRuns
   void visualizerIsCheckedAndBundledThoughItIsNotInTheMetadata(@TempDir Path folder)
       throws Exception {
     TestNode visualizer =

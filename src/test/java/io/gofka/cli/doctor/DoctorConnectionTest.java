@@ -2,7 +2,7 @@ package io.gofka.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
 import io.gofka.tools.doctor.Cause;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-@InCi
+@InLongRuns
 class DoctorConnectionTest extends ConnectionScenario {
   private final TestNode node = TestNode.inMemory().with("http.port", 0);
 

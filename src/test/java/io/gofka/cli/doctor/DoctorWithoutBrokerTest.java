@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Ports;
 import io.gofka.tools.doctor.Cause;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The doctor at addresses where no usable broker is. */
-@InCi
+@InLongRuns
 class DoctorWithoutBrokerTest {
   @TempDir Path folder;
 

@@ -10,7 +10,7 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Gofka;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.Topic;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.ShareQueue;
 import io.gofka.system.process.Await;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Queues with {@code gofka} and Gofka's client alone. Each topic has the name of its queue. */
-@InCi
+@InLongRuns
 class QueueCommandsTest {
   @RegisterExtension
   static final TestNode NODE =

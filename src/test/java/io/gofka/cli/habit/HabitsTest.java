@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.cli.CommandLineCalls;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * What users of rpk, kcat, kubectl and Kafka's scripts type. {@code HERE} is the node's address.
  */
-@InCi
+@InLongRuns
 class HabitsTest {
   @RegisterExtension static final TestNode NODE = TestNode.inMemory();
 
@@ -105,7 +104,6 @@ class HabitsTest {
           2 | topics create a 3                  | '3' would be a further topic; a number needs --partitions or --replicas before it
           2 | perf produce orders -X group.id=a  | group.id can't be set for a measurement: leave it out
           """)
-  @InLongRuns
   void otherHabitsOnlyGetAHint(int exitCode, String habit, String told) {
     assertEquals(told, gofka(exitCode, habit).lines().findFirst().orElseThrow());
   }

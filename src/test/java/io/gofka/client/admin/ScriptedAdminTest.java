@@ -35,7 +35,7 @@ import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.support.HeldTimers;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.tools.admin.Tools;
 import io.smallrye.mutiny.Uni;
@@ -53,7 +53,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Errors, old versions and large numbers, which a real broker doesn't show on demand. */
-@InCi
+@InLongRuns
 class ScriptedAdminTest {
 
   private final Vertx vertx = Vertx.vertx();

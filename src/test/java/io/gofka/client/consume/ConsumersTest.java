@@ -26,7 +26,7 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.group.Subscription;
 import io.gofka.common.TopicPartition;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Uni;
@@ -52,7 +52,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Consumers with real threads and a cluster in memory. */
-@InCi
+@InLongRuns
 class ConsumersTest {
   private static final TopicPartition P0 = new TopicPartition("orders", 0);
   private static final TopicPartition P1 = new TopicPartition("orders", 1);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.tls.TlsSettings;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replication accepts and refuses the same nodes as other connections, with either TLS library. */
-@InCi
+@InLongRuns
 class ReplicationTlsTest extends NodeTlsTest {
   @Override
   NodeDialer newDialer(RpcSettings settings, Greetings greetings) {

@@ -14,7 +14,7 @@ import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.support.Alone;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A connection whose packets vanish from some moment on, without anybody being told. */
-@InCi
 @Alone
+@InLongRuns
 class SilentCutTest {
   private volatile boolean cut;
   private volatile long cutNanos;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the same settings, a client meets the same here as at the TLS of Kafka's broker. */
-@InCi
+@InLongRuns
 class KafkaKeyFilesTest {
   private static final TestCertificates CA = new TestCertificates("CA");
   private static final Identity ONE = CA.node("one");

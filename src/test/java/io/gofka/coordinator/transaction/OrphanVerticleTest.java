@@ -26,7 +26,7 @@ import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.EndTxnMarker;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** With a scripted shard and coordinator. Whole clusters are in {@code TransactionSimulation}. */
-@InCi
+@InLongRuns
 class OrphanVerticleTest {
   private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 1), "orders", 0);
 

@@ -20,7 +20,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.node.TestVertx;
 import io.gofka.platform.bus.Bus;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
 /** Two nodes whose dashboards talk to each other without a network. */
-@InCi
+@InLongRuns
 class ClusterShellTest {
   private static final Section<JsonObject> COUNT = new Section<>("count") {};
 

@@ -15,7 +15,7 @@ import io.gofka.dashboard.cluster.Gap.Part;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@InCi
+@InLongRuns
 class PolledClusterTest {
   private static final TopicPartition ON_BROKER_3 = new TopicPartition("t0", 2);
 

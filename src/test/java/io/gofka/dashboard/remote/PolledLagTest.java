@@ -11,7 +11,7 @@ import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.Gap;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.report.ReportedGroup;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lag of groups whose offsets and log ends are read at different times. */
-@InCi
+@InLongRuns
 class PolledLagTest {
   private ScriptedKafka kafka;
   private GroupLags lags;

@@ -10,7 +10,7 @@ import io.gofka.dashboard.admission.RawConnection;
 import io.gofka.dashboard.admission.RawConnection.Answer;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory and the time that requests, messages and answers get. */
-@InCi
+@InLongRuns
 class AdmissionTest {
   private static final int BUDGET_BYTES = 16 << 20;
   private static final int LARGE_BYTES = 2_000_000;

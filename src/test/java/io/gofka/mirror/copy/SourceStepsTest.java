@@ -25,7 +25,7 @@ import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partitions of one record each, on a scripted broker. */
-@InCi
+@InLongRuns
 class SourceStepsTest {
   private static final int PARTITIONS = 9;
 

@@ -13,7 +13,7 @@ import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import java.io.IOException;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives the same {@code server.properties} to Kafka's broker and to a node. */
-@InCi
+@InLongRuns
 class KafkaValuesTest {
   private static final String COMBINED =
       """

@@ -13,7 +13,7 @@ import io.gofka.node.config.ConfigMistakesException;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.login.ModelProvider.Kind;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Visitor;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's recipes for providers: a profile and the dashboard log in, and renew the login. */
-@InCi
+@InLongRuns
 class ProvidersTest {
   private static final String AUDIENCE = "login.oauth.audience";
   private static final String PARAMETERS = "login.oauth.page.parameters";

@@ -7,7 +7,6 @@ import static io.gofka.streams.simulation.Deployment.START_MS;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.streams.oracle.Chain.SlowPartition;
 import io.gofka.streams.simulation.Deployment.Outage;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.time.Duration;
@@ -19,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A chain of applications on the simulated cluster computes what one application would. */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class ChainsOracleTest {
   private static final Scenario HOURS = ChainExamples.hoursOfTenMinutes();
 
@@ -31,14 +30,12 @@ class ChainsOracleTest {
 
   /** In these chains, a reader that goes by its input's timestamps alone has late records. */
   @Test
-  @InLongRuns
   void readersWaitForTheirWriters() {
     Seeds.exactly(LongStream.of(8, 20, 24, 30, 32, 35, 52, 53))
         .forEach(seed -> check(Chains.of(seed)));
   }
 
   @Test
-  @InLongRuns
   void resultsComeAfterTheKeysOfASlowPartitionAreSampled() {
     check(Chains.of(902355914));
   }
@@ -56,7 +53,6 @@ class ChainsOracleTest {
   }
 
   @Test
-  @InLongRuns
   void hoursAreExactWhenTheReaderMayNotReadTheStatusOfTheWriter() {
     check(HOURS.in(Chain.PLAIN.withDenied(Set.of(1))));
   }
@@ -72,7 +68,6 @@ class ChainsOracleTest {
   }
 
   @Test
-  @InLongRuns
   void readerThatRestartsWaitsForTheWriterThatIsDown() {
     Scenario scenario = ChainExamples.oneOfTwoWritersIsDown();
     check(scenario);

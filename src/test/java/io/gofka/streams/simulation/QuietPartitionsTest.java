@@ -16,7 +16,6 @@ import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.StreamsStatus;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** When windows close with default settings, and which records are late. */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class QuietPartitionsTest {
   private static final Instant MIDNIGHT = Instant.parse("2026-01-02T00:00:00Z");
   private static final Duration GRACE = ofSeconds(5);
@@ -114,7 +113,6 @@ class QuietPartitionsTest {
   }
 
   @Test
-  @InLongRuns
   void lastHourOfHistoryThatEndsAtTenPastCloses53MinutesLater() {
     var app = startAt("22:00", ofHours(1));
     runUntil("22:01");
@@ -135,7 +133,6 @@ class QuietPartitionsTest {
   }
 
   @Test
-  @InLongRuns
   void dayHasItsLastHourWhenAPartitionIsAlwaysQuiet() {
     var hourly = startAt("22:59", ofHours(1));
     var daily = readerOf(hourly, ofDays(1), GRACE);
@@ -148,7 +145,6 @@ class QuietPartitionsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 300})
-  @InLongRuns
   void dayHasItsLastHourWhenAPartitionFirstFallsQuietInThatHour(int graceSeconds) {
     var hourly = startAt("22:59", ofHours(1));
     var daily = readerOf(hourly, ofDays(1), ofSeconds(graceSeconds));
@@ -160,7 +156,6 @@ class QuietPartitionsTest {
   }
 
   @Test
-  @InLongRuns
   void chainOfThreeReportsTheLastHourAsLateWhenItsInputStops() {
     var daily = chainWhoseInputStops(GRACE, GRACE);
 
@@ -169,7 +164,6 @@ class QuietPartitionsTest {
   }
 
   @Test
-  @InLongRuns
   void chainOfThreeIsCompleteWithFiveMinutesOfGraceForEachUpstreamApplication() {
     assertCompleteAt("00:25", chainWhoseInputStops(ofMinutes(5), ofMinutes(10)));
   }
@@ -187,7 +181,6 @@ class QuietPartitionsTest {
   }
 
   @Test
-  @InLongRuns
   void resultOfAWriterThatIsDownOverMidnightIsReportedAsLate() {
     var hourly = startAt("22:59", ofHours(1));
     var daily = readerOf(hourly, ofDays(1), GRACE);

@@ -15,7 +15,7 @@ import io.gofka.streams.Processor;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.Windows;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results of calls, windows and timers that can't be stored, and join their own count. */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class UnstorableValuesTest {
   private static final Topic<String, String> IN = Topic.ofStrings("in");
   private static final Topic<String, String> OTHER = Topic.ofStrings("other");

@@ -22,7 +22,6 @@ import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.task.TopicShape;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How long the windows of the application {@code second} wait for the writer of its input. */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class WritersTest {
   private final SumChain chain = new SumChain();
   private final Streams first = summing("first", "in", 1, "mid");
@@ -151,7 +150,6 @@ class WritersTest {
   }
 
   @Test
-  @InLongRuns
   void withoutReadOnTheWritersStatusTheChainIsExactAndNamesTheAcl() {
     chain.clusterOf("second").forbid("first.streams");
     List<String> warnings =
@@ -187,7 +185,6 @@ class WritersTest {
   }
 
   @Test
-  @InLongRuns
   void withoutReadAWriterWithRareResultsMayBeDownForTheWholeWait() {
     chain.clusterOf("second").forbid("first.streams");
     Streams rare = summing("first", "in", 10, "mid");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
@@ -145,6 +146,7 @@ class StartupIT {
   }
 
   @Test
+  @InLongRuns
   void fileOfKafkaStartsANodeButNotInFoldersOfKafka() throws Exception {
     Path folder = TestFolders.create("startup");
     int port = Ports.free();
@@ -180,6 +182,7 @@ class StartupIT {
   }
 
   @Test
+  @InLongRuns
   void variablesOfKafkasImageStartANodeWithItsClusterId() throws Exception {
     Path data = TestFolders.create("startup").resolve("data");
     int port = Ports.free();
@@ -306,6 +309,7 @@ class StartupIT {
   }
 
   @Test
+  @InLongRuns
   void versionAndHelpSaySo() {
     try (var version = node(Map.of(), "version");
         var help = node(Map.of(), "--help");

@@ -173,6 +173,7 @@ class ClientConsumerIT {
   }
 
   @Test
+  @InLongRuns
   void memberThatLeavesFinishesAndCommitsItsConcurrentHandlers() throws Exception {
     String group = fresh("billing");
     var running = new CountDownLatch(4);
@@ -200,6 +201,7 @@ class ClientConsumerIT {
 
   /** Without concurrency, where no record is done before an earlier record of its partition. */
   @Test
+  @InLongRuns
   void memberThatLeavesFinishesItsRecordsSoThatNoneComesTwice() throws Exception {
     var records = new AtomicInteger(3_000);
     Topic<String, String> topic = topicWith(records.get());
@@ -230,6 +232,7 @@ class ClientConsumerIT {
 
   /** The coordinator gives it the assignment from before, without a rebalance. */
   @Test
+  @InLongRuns
   void staticMemberThatComesBackFindsNewPartitionsAndForgetsOldTopics() throws Exception {
     String group = fresh("billing");
     Topic<String, String> orders = topicWith(100);
@@ -262,6 +265,7 @@ class ClientConsumerIT {
   }
 
   @Test
+  @InLongRuns
   void poisonRecordBecomesADeadLetterWhileOthersGoOn() throws Exception {
     Topic<String, String> topic = topicWith(500);
     String group = fresh("billing");
@@ -294,6 +298,7 @@ class ClientConsumerIT {
 
   @Test
   @Needs(Need.GOFKA_AS_BROKER)
+  @InLongRuns
   void slowSubscriberStaysInItsGroupAndGetsEverything() throws Exception {
     Topic<String, String> topic = topicWith(2_000);
     String group = fresh("alerts");
@@ -339,6 +344,7 @@ class ClientConsumerIT {
   }
 
   @Test
+  @InLongRuns
   void consumerGoesOnWhenItsBrokerIsBackAndSkipsNothing() throws Exception {
     int records = 4_000;
     Topic<String, String> topic = topicWith(records);
@@ -391,6 +397,7 @@ class ClientConsumerIT {
   }
 
   @Test
+  @InLongRuns
   void batchesHoldRecordsOfSeveralPartitions() throws Exception {
     Topic<String, String> topic = topicWith(1_000);
     String group = fresh("archive");

@@ -14,7 +14,7 @@ import io.gofka.client.Position;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.gofka.support.Hang;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestNode;
 import io.gofka.tools.letters.LetterReport.Outcome;
 import io.smallrye.mutiny.Uni;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's consumer judges what arrives. As by default, it would also get aborted records. */
-@InCi
+@InLongRuns
 class DeadLettersTest {
   @RegisterExtension
   static final TestNode NODE =

@@ -24,7 +24,6 @@ import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
-import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single situations. In each, the {@link SharedBucket} also refuses every early deletion. */
 @ExtendWith(QuietLogs.class)
-@InCi
+@InLongRuns
 class OwnerShellTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);
@@ -418,7 +417,6 @@ class OwnerShellTest {
   }
 
   @Test
-  @InLongRuns
   void thousandsOfRestartsKeepTheMetadataBoundedAndRaiseNoAlarm() {
     fill();
     for (int i = 0; i < Lineage.MAX_RUNS; i++) {

@@ -83,8 +83,8 @@ class ImageIT {
     node.output("gofka topics create orders --partitions 3");
     engine.outputOnHost(
         "for p in 0 1 2; do seq -f %01000.0f 100000 | "
-            + (kcat + " -P -t orders -p $p -X enable.idempotence=true & done; ")
-            + "for p in 0 1 2; do wait -n || exit; done");
+            + (kcat + " -P -t orders -p $p -X enable.idempotence=true & pids+=($!); done; ")
+            + "for pid in ${pids[@]}; do wait $pid || exit; done");
 
     long startNanos = System.nanoTime();
     assertEquals(TERMINATED, node.stop(), node::log);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @InLongRuns
 class KillPointTest {
-  /** CI takes every third effect, and the long run all effects. */
+  /** The long run takes all effects, and other runs every third effect. */
   private static final int STRIDE = Amount.of(3, 1);
 
   @Test

@@ -19,7 +19,7 @@ import io.gofka.protocol.ApiRequest;
 import io.gofka.protocol.message.DeleteSetAsideRequest;
 import io.gofka.protocol.message.ReadSetAsideRequest;
 import io.gofka.support.Hang;
-import io.gofka.support.InLongRuns;
+import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import io.gofka.tools.admin.Tools;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command, the doctor and the metrics of a node whose folders the test has made. */
-@InLongRuns
+@InCi
 class SetAsideCommandTest {
   @TempDir Path data;
   private final TestNode node = new TestNode();

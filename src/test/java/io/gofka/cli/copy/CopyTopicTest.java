@@ -10,7 +10,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.support.Hang;
-import io.gofka.support.InLongRuns;
+import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own clients write each source, and read each copy. */
-@InLongRuns
+@InCi
 class CopyTopicTest {
   @RegisterExtension
   static final TestNode HERE = TestNode.inMemory().with("kafka.log.retention.ms", -1);

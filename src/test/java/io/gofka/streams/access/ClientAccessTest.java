@@ -24,7 +24,7 @@ import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.TopicShape;
-import io.gofka.support.InLongRuns;
+import io.gofka.support.InCi;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
@@ -61,7 +61,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The interfaces of this package on a client and a real node. */
-@InLongRuns
+@InCi
 class ClientAccessTest {
   private static GofkaCluster node;
 

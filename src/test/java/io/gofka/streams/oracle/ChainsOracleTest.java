@@ -7,6 +7,7 @@ import static io.gofka.streams.simulation.Deployment.START_MS;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.streams.oracle.Chain.SlowPartition;
 import io.gofka.streams.simulation.Deployment.Outage;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.time.Duration;
@@ -19,11 +20,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A chain of applications on the simulated cluster computes what one application would. */
 @ExtendWith(QuietLogs.class)
-@InLongRuns
+@InCi
 class ChainsOracleTest {
   private static final Scenario HOURS = ChainExamples.hoursOfTenMinutes();
 
   @Test
+  @InLongRuns
   void randomChainsAgreeWithTheOracle() {
     Seeds.of(2, 2, 30).forEach(seed -> check(Chains.of(seed)));
   }
@@ -36,16 +38,19 @@ class ChainsOracleTest {
   }
 
   @Test
+  @InLongRuns
   void resultsComeAfterTheKeysOfASlowPartitionAreSampled() {
     check(Chains.of(902355914));
   }
 
   @Test
+  @InLongRuns
   void hoursAreExactWhileTheWriterCatchesUp() {
     check(HOURS);
   }
 
   @Test
+  @InLongRuns
   void hoursAreExactWhenTheReaderStartsWeeksAfterTheWriterHasRetired() {
     var retired = new Outage(START_MS + Duration.ofMinutes(5).toMillis(), Outage.FOREVER_MS, false);
     Outage weeks = crash(0, Duration.ofDays(21).toMillis());
@@ -53,21 +58,25 @@ class ChainsOracleTest {
   }
 
   @Test
+  @InLongRuns
   void hoursAreExactWhenTheReaderMayNotReadTheStatusOfTheWriter() {
     check(HOURS.in(Chain.PLAIN.withDenied(Set.of(1))));
   }
 
   @Test
+  @InLongRuns
   void timeOfTheWriterCountsOnlyAfterItsRecordsAreRead() {
     check(HOURS.in(Chain.PLAIN.withSlow(List.of(new SlowPartition("s3", 2, 1_000)))));
   }
 
   @Test
+  @InLongRuns
   void recordsOfASlowTaskOfAStatelessWriterAreNotLate() {
     check(ChainExamples.keysChangedByUnevenTasks());
   }
 
   @Test
+  @InLongRuns
   void readerThatRestartsWaitsForTheWriterThatIsDown() {
     Scenario scenario = ChainExamples.oneOfTwoWritersIsDown();
     check(scenario);
@@ -75,6 +84,7 @@ class ChainsOracleTest {
   }
 
   @Test
+  @InLongRuns
   void timeOfTheWriterCountsOnlyAfterItsCommit() {
     Chain slow = Chain.PLAIN.withSlow(List.of(new SlowPartition("s0", 0, 500)));
 

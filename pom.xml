@@ -1893,7 +1893,7 @@
                   <include>src/*/java/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
-                  <!-- Version 2 has another layout for lambdas, and 1.37 fails in this plugin. -->
+                  <!-- Version 2 rejects the existing files' layout of lambdas, and 1.37 fails in this plugin. -->
                   <version>1.36.1</version>
                 </googleJavaFormat>
               </java>

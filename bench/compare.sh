@@ -12,6 +12,7 @@
 # A failed benchmark leaves its nodes' logs in target/bench, and deletes their data.
 # Each benchmark needs Linux, root and iproute2: it runs in network namespaces of its own, which end with it.
 # all also needs perl, /dev/net/tun, openssl, weed, rclone, and 15 GB of disk.
+# durable*-volume* also needs gcc, FUSE and loop devices, for the model of a cloud volume.
 #
 #   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH
 #   GOFKA_BENCH_JAR           another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka

@@ -113,6 +113,7 @@ public final class Benchmark {
     all.put("clients", ClientsRound::runAll);
     all.put("scale", withFiles(Round.of(ScaleRound::run)));
     all.put("fsync", inTurn(Round.of(FsyncRound::run)));
+    DurableRound.byName().forEach((name, round) -> all.put(name, inTurn(round)));
     all.put("recovery", inTurn(Round.of(RecoveryRound::run)));
     all.put("controllers", inTurn(ControllersRound::run));
     all.put("metadata", inTurn(ControllersRound::runMany));
@@ -229,7 +230,7 @@ public final class Benchmark {
     if (entry == null || (args.length == 2 && !args[1].matches("[1-9]\\d{0,8}"))) {
       System.err.println("Usage: bench/compare.sh BENCHMARK [number]; these, with their defaults:");
       all.forEach(
-          (name, it) -> System.err.printf("  %-22s%s: %d%n", name, it.counted(), it.number()));
+          (name, it) -> System.err.printf("  %-30s%s: %d%n", name, it.counted(), it.number()));
       System.exit(2);
     }
     try {

@@ -41,8 +41,8 @@ kafka:
   # Largest batch of records that is accepted.
   #message.max.bytes: 1048588
 
-  # What an acknowledgement promises: os survives a crash of the process, fsync a power failure.
-  #gofka.durability: os
+  # What an acknowledgement promises: fsync survives a power failure, os only a crash of the process.
+  #gofka.durability: fsync
 
   # How long an empty consumer group waits for more members; 0 makes tests faster.
   #group.initial.rebalance.delay.ms: 3000

@@ -109,11 +109,13 @@ public final class TopicRisks {
     if (limit(before, TopicRisk.FEWER_INSYNC_REPLICAS.setting()).orElse(1L) > 1) {
       addIfLower(TopicRisk.FEWER_INSYNC_REPLICAS);
     }
-    addIf(syncs(before) && !syncs(after), TopicRisk.NO_FSYNC);
+    addIf(
+        syncs(before) && (isUnknown(TopicRisk.NO_FSYNC.setting()) || !syncs(after)),
+        TopicRisk.NO_FSYNC);
   }
 
   private static boolean syncs(Map<String, String> values) {
-    return values.getOrDefault(TopicRisk.NO_FSYNC.setting(), "").strip().equals("fsync");
+    return !values.getOrDefault(TopicRisk.NO_FSYNC.setting(), "").strip().equalsIgnoreCase("os");
   }
 
   private boolean isUnknown(String name) {

@@ -22,6 +22,7 @@
  *   <li>{@code shard}: owns a share of the partitions on one event loop, and replicates them.
  *   <li>{@code partition}: one partition's log, which consists of {@code segment}, {@code producer}
  *       and {@code disk}.
+ *   <li>{@code journal}: the sync that the logs of a directory share.
  *   <li>{@code compact}: compaction.
  *   <li>{@code replica}: leading and following one partition: what is committed, who is in sync,
  *       where a log is truncated.
@@ -57,6 +58,8 @@
  *   <tr><td>{@code synced-offset}</td>
  *       <td>decimal, with a stamp: the end of the durable part of the log after its last sync, see
  *           {@code SyncedOffsetFile}</td></tr>
+ *   <tr><td>{@code branch}</td>
+ *       <td>decimal, with a stamp; raised by each truncation, see {@code BranchFile}</td></tr>
  *   <tr><td>{@code scrub-state}</td>
  *       <td>the damaged ranges, and how far the scrub is, see {@code LogDamage}</td></tr>
  *   <tr><td>{@code partition.metadata}</td><td>the topic's id as in Kafka, with a stamp</td></tr>
@@ -82,12 +85,12 @@
  *   <tr><td>{@code unreported-cut}</td>
  *       <td>empty; recovery has cut off damage, and the start has not reported the loss yet</td></tr>
  *   <tr><td>{@code *.damaged}</td>
- *       <td>segments and tails that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
+ *       <td>segments, tails and batches of the journal that recovery could not use, and the bytes of records that were given up, kept for a manual inspection</td></tr>
  * </table>
  *
  * <p>Next to the folders, {@code replication-offset-checkpoint} has the high watermarks of a few
  * seconds ago, as in Kafka; each shard but the first has a file of its own, with its number at the
- * end.
+ * end. {@code journal.0} and {@code journal.1} are described in {@code journal}.
  *
  * <p>Aborted transactions are stored in the index file of the segment that has their marker. So
  * they are deleted with the segment, damage is detected, and logs without any need no file. They
@@ -108,7 +111,8 @@
  * For the active segment, {@link io.gofka.log.partition.RecoveryPoint} says when its index is
  * written. After a clean stop the indexes cover everything, and nothing has to be read. Only a stop
  * with many logs leaves short tails without an index, see {@link
- * io.gofka.log.partition.LogClosing}.
+ * io.gofka.log.partition.LogClosing}. {@link io.gofka.log.partition.JournalReplay} then appends the
+ * records that only the journal has.
  *
  * <p>Data that was durable according to the indexes, producer snapshots, leader epochs or the
  * synced offset is never truncated. See {@code shard.opening} for damage that a {@link

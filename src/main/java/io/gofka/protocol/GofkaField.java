@@ -81,6 +81,10 @@ public final class GofkaField<T> {
   public static final GofkaField<List<StoppedPartition>> STOPPED_PARTITIONS =
       new GofkaField<>(StoppedPartition::text, StoppedPartition::parse);
 
+  /** In a log directory of a DescribeNodes response, unless there is no trouble. */
+  public static final GofkaField<SyncTrouble> SYNC_TROUBLE =
+      new GofkaField<>(SyncTrouble::text, SyncTrouble::parse);
+
   /** Far above Kafka's tags, which are assigned consecutively. */
   private static final int TAG = 10_000;
 

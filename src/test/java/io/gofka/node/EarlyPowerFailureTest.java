@@ -28,8 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The power fails before the kernel has written the small files of a new node and its new logs. The
- * segments have reached the disk. The test finds the unsynced files by itself.
+ * The power fails before the kernel has written the small files of a new node and its new logs,
+ * which have {@code gofka.durability=os}. The segments have reached the disk. The test finds the
+ * unsynced files by itself.
  */
 @InCi
 class EarlyPowerFailureTest {
@@ -55,6 +56,7 @@ class EarlyPowerFailureTest {
   private final MemoryDisks disks = new MemoryDisks(64 << 20, clock);
   private final TestNode node =
       new TestNode(new Machine(Optional.of(clock), 1, disks, Optional.of(disks)))
+          .with("kafka.gofka.durability", "os")
           .with("kafka.offsets.topic.num.partitions", 1);
 
   @AfterEach

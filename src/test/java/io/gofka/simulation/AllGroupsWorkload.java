@@ -182,7 +182,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
 
   private Map<String, String> queueConfigs() {
     Map<String, String> configs = new TreeMap<>(topicConfigs());
-    if (hasBlackouts) {
+    if (hasBlackouts && choosesOs()) {
       configs.put(GOFKA_DURABILITY.name(), "fsync");
     }
     return configs;

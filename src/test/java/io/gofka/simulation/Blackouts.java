@@ -3,7 +3,7 @@ package io.gofka.simulation;
 /** Whether all brokers of a run lose their power together, and what that may cost. */
 enum Blackouts {
   NONE,
-  /** The user's topic has fsync, and the internal ones have no setting: nothing may be lost. */
+  /** Nothing may be lost. If the brokers have {@code os}, only the user's topic has fsync. */
   WITH_FSYNC,
   /** Each log loses any part of its end; see {@link LossyTransactions} for what still holds. */
   WITHOUT_FSYNC,

@@ -38,6 +38,11 @@ final class BrokerMachine {
   /** Loses any part of the writes that are not synced. */
   void losePower(World world) {
     boots++;
+    loseUnsyncedWrites(world);
+  }
+
+  /** The same without a reboot, as network storage can. */
+  void loseUnsyncedWrites(World world) {
     disk.losePower(new Random(world.random().nextLong()));
   }
 

@@ -63,7 +63,7 @@ final class CopyHistory {
   CopyHistory(LastCopyWorkload workload, int index) {
     this.workload = workload;
     this.index = index;
-    this.logs = new StoredLogs(partition());
+    this.logs = new StoredLogs(partition(), this::id);
   }
 
   TopicPartition partition() {
@@ -149,7 +149,8 @@ final class CopyHistory {
     Set<Batch> missing = new LinkedHashSet<>(left);
     workload
         .brokers()
-        .forEach(broker -> logs.anywhere(workload.disk(broker)).forEach(missing::remove));
+        .forEach(
+            broker -> logs.anywhere(workload.disk(broker), deletable).forEach(missing::remove));
     if (!missing.isEmpty()) {
       throw violation(
           "only a fault destroys a last copy",

@@ -4,6 +4,7 @@ import io.gofka.backup.MomentMutants;
 import io.gofka.backup.MomentSimulationTest;
 import io.gofka.coordinator.share.partition.KeyOrderMutants;
 import io.gofka.coordinator.share.partition.ShareSimulationTest;
+import io.gofka.log.shard.append.JournalCrashTest;
 import io.gofka.log.tier.owner.CopiesSimulationTest;
 import io.gofka.log.tier.owner.OwnerMutants;
 import io.gofka.simulation.balancing.BalancingMutants;
@@ -24,6 +25,9 @@ public enum Hunter implements LongConsumer {
   METADATA,
   FORMATION,
   REPLICATION,
+  JOURNAL,
+  /** Its seeds take the {@link NamedTests} in turn. */
+  JOURNAL_TESTS,
   STALLED_DISKS,
   LAST_COPY,
   REPAIR_DAY,
@@ -57,6 +61,8 @@ public enum Hunter implements LongConsumer {
       case METADATA -> MetadataMutants.all();
       case FORMATION -> FormationMutants.all();
       case REPLICATION -> ReplicationMutants.all();
+      case JOURNAL -> JournalMutants.inCrashes();
+      case JOURNAL_TESTS -> JournalMutants.inRareCases();
       case STALLED_DISKS -> StallMutants.all();
       case LAST_COPY -> LastCopyMutants.all();
       case REPAIR_DAY -> LastCopyMutants.REPAIR_DAY;
@@ -98,6 +104,8 @@ public enum Hunter implements LongConsumer {
         FaultSequence.run(seed, false).check();
         ReplicationSimulation.run(seed, false).check();
       }
+      case JOURNAL -> JournalCrashTest.run(seed, seed % 2 == 1);
+      case JOURNAL_TESTS -> JournalMutants.TESTS.check(seed);
       case STALLED_DISKS -> StallPriceSimulation.run(seed, false).check();
       case LAST_COPY -> LastCopySimulation.run(seed, false).check();
       case REPAIR_DAY -> LastCopySimulation.runRepairDay(seed, false).check();
@@ -135,6 +143,7 @@ public enum Hunter implements LongConsumer {
       case KILL_POINTS -> Scenario.all().size();
       case ELECTION_TESTS -> ElectionMutants.TESTS.classes().size();
       case REPAIR_TESTS -> DamageMutants.REPAIR_TESTS.classes().size();
+      case JOURNAL_TESTS -> JournalMutants.TESTS.classes().size();
       case STOP_TESTS -> StopMutants.TESTS.classes().size();
       default -> 500;
     };

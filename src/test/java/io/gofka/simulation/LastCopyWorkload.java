@@ -1,7 +1,5 @@
 package io.gofka.simulation;
 
-import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
-
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
@@ -67,7 +65,7 @@ final class LastCopyWorkload extends ReplicationWorkload {
   LastCopyWorkload(Cluster cluster) {
     super(cluster);
     this.world = cluster.world();
-    this.hasFsync = world.chance(0.4);
+    this.hasFsync = world.chance(0.6);
     this.hasElr = world.chance(0.85);
     this.hasAdmin = world.chance(0.4);
     this.admin = new DataAdmin(dataClients(), Set.of(TOPIC));
@@ -92,6 +90,16 @@ final class LastCopyWorkload extends ReplicationWorkload {
 
   boolean hasFsync() {
     return hasFsync;
+  }
+
+  @Override
+  boolean choosesOs() {
+    return !hasFsync;
+  }
+
+  @Override
+  boolean mayLoseLastCopies() {
+    return true;
   }
 
   boolean hasElr() {
@@ -138,11 +146,7 @@ final class LastCopyWorkload extends ReplicationWorkload {
     if (!hasElr) {
       admin.disableElr();
     }
-    Map<String, String> configs = new TreeMap<>(topicConfigs());
-    if (hasFsync) {
-      configs.put(GOFKA_DURABILITY.name(), "fsync");
-    }
-    dataClients().createTopic(Requests.topic(TOPIC, PARTITIONS, 3, configs));
+    dataClients().createTopic(Requests.topic(TOPIC, PARTITIONS, 3, topicConfigs()));
   }
 
   void startWriting() {
@@ -300,7 +304,11 @@ final class LastCopyWorkload extends ReplicationWorkload {
     crash(broker);
     boolean synced = hasFsync || broker.machine().hasCleanEpoch();
     List<List<Batch>> kept = histories.stream().map(history -> history.keptBy(broker)).toList();
-    destroy(() -> broker.machine().losePower(world));
+    if (hasFsync && world.chance(0.3)) {
+      destroy(() -> broker.machine().loseUnsyncedWrites(world));
+    } else {
+      destroy(() -> broker.machine().losePower(world));
+    }
     for (int i = 0; i < PARTITIONS; i++) {
       if (synced) {
         histories.get(i).requireStillKept(broker, kept.get(i));

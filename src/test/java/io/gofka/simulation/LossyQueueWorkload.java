@@ -149,6 +149,11 @@ final class LossyQueueWorkload extends ReplicationWorkload {
     return world.between(least * session, most * session);
   }
 
+  @Override
+  boolean choosesOs() {
+    return true;
+  }
+
   // ---- clients
 
   @Override

@@ -142,6 +142,11 @@ final class MirrorWorkload extends ReplicationWorkload {
             syncs ? "fsync" : "os"));
   }
 
+  @Override
+  boolean choosesOs() {
+    return !syncs || copiesUnsynced;
+  }
+
   /** Whether the operator sets {@code gofka.durability=os} on the mirrored topics. */
   boolean copiesUnsynced() {
     return copiesUnsynced;

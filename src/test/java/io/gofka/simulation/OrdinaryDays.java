@@ -38,8 +38,14 @@ final class OrdinaryDays {
       if (world.chance(0.5)) {
         failOver();
       }
-      killAllAndStartTogether();
-      kept.requireNoneBut(before, "all brokers were killed");
+      List<String> damaged = damagedFiles();
+      boolean losesPower = workload.hasFsync() && world.chance(0.7);
+      failAllAndStartTogether(losesPower);
+      String day = losesPower ? "all brokers have lost their power" : "all brokers were killed";
+      kept.requireNoneBut(before, day);
+      if (!damaged.containsAll(damagedFiles())) {
+        throw new Violation("an ordinary day leaves no damaged file", day + ": " + damagedFiles());
+      }
     }
     boolean hasAllReplicas =
         workload.histories().stream().allMatch(each -> each.state().replicas().size() > 2);
@@ -72,10 +78,23 @@ final class OrdinaryDays {
     settle();
   }
 
-  private void killAllAndStartTogether() {
-    world.trace("=== all brokers are killed, and start together");
+  private List<String> damagedFiles() {
+    return workload.brokers().stream()
+        .flatMap(
+            broker ->
+                workload.disk(broker).files(".damaged").stream()
+                    .map(it -> broker.name() + " " + it))
+        .toList();
+  }
+
+  private void failAllAndStartTogether(boolean losesPower) {
+    world.trace("=== all brokers fail, and start together");
     workload.count(Situation.ALL_STARTED_TOGETHER);
     write();
+    if (losesPower) {
+      workload.brokers().forEach(SimulatedBroker::keepOff);
+      workload.brokers().forEach(workload::losePower);
+    }
     kill(workload.brokers());
     settle();
   }

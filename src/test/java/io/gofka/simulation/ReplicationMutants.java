@@ -92,7 +92,7 @@ final class ReplicationMutants {
           new Mutant(
               "a follower acknowledges what it has not appended yet",
               FOLLOWER,
-              "log.durableEndOffset(),\n                Math.max(deletedEnd",
+              "acknowledgedOffset,\n                Math.max(deletedEnd",
               "nextOffset,\n                Math.max(deletedEnd"),
           new Mutant(
               "a follower cuts its log at its high watermark",

@@ -57,6 +57,8 @@ class ReplicationWorkload extends MetadataWorkload {
   private final int minInsyncReplicas;
   private final long strikeGapMicros;
   private final int segmentBytes;
+  private final int journalBytes;
+  private final boolean choosesOs;
 
   ReplicationWorkload(Cluster cluster) {
     super(cluster);
@@ -66,6 +68,8 @@ class ReplicationWorkload extends MetadataWorkload {
     this.lagTimeMaxMs = sessionTimeoutMs() * world.between(1, 3);
     this.minInsyncReplicas = world.chance(0.2) ? 1 : 2;
     this.segmentBytes = world.chance(0.5) ? 3_000 : 1_000_000_000;
+    this.journalBytes = world.oneOf(List.of(16_384, 65_536, 131_072));
+    this.choosesOs = world.chance(0.3);
     this.strikeGapMicros = sessionTimeoutMs() * World.MILLIS * world.between(1, 5);
     List<CommittedRecords> data = new ArrayList<>();
     for (int i = 0; i < PARTITIONS; i++) {
@@ -96,6 +100,18 @@ class ReplicationWorkload extends MetadataWorkload {
 
   long lagTimeMaxMs() {
     return lagTimeMaxMs;
+  }
+
+  /** Small, so that checkpoints are frequent. */
+  final int journalBytes() {
+    return journalBytes;
+  }
+
+  /**
+   * Whether the brokers have {@code gofka.durability=os}. Otherwise all topics have the default.
+   */
+  boolean choosesOs() {
+    return choosesOs;
   }
 
   long checkpointIntervalMs() {
@@ -383,7 +399,13 @@ class ReplicationWorkload extends MetadataWorkload {
       case 8 -> slowUntil.put(broker, world.nowMicros() + world.between(1, 4 * session));
       case 9 -> setWallClock(broker);
       case 10 -> silenceControllers(world.between(session, 6 * session));
-      default -> crashAll();
+      default -> {
+        if (outlivesPowerFailures() && world.chance(0.5)) {
+          losePowerEverywhere();
+        } else {
+          crashAll();
+        }
+      }
     }
     if (!broker.isUp() && world.chance(0.3)) {
       broker.start();
@@ -425,15 +447,24 @@ class ReplicationWorkload extends MetadataWorkload {
     return false;
   }
 
+  /** With rot, a start can't tell damage from an unfinished write. */
+  private boolean outlivesPowerFailures() {
+    return !choosesOs() && rot.isEmpty() && !mayLoseLastCopies();
+  }
+
   /**
-   * Strikes at any moment. The unsynced writes of a last copy happen to survive, which the cluster
-   * can't know: the clients' invariants need every committed record. {@link LastCopyWorkload}
-   * spares no copy.
+   * Strikes at any moment. With {@code os}, the unsynced writes of a last copy happen to survive,
+   * which the cluster can't know: the clients' invariants need every committed record. {@link
+   * LastCopyWorkload} spares no copy.
    */
   void losePower(SimulatedBroker broker) {
     broker.trace("loses its power");
     crash(broker);
-    if (mayLoseWrites(broker)) {
+    if (outlivesPowerFailures() && world.chance(0.3)) {
+      broker.machine().loseUnsyncedWrites(world);
+    } else if (outlivesPowerFailures()) {
+      broker.machine().losePower(world);
+    } else if (mayLoseWrites(broker)) {
       lossy.add(broker);
       broker.machine().losePower(world);
     } else {
@@ -446,6 +477,7 @@ class ReplicationWorkload extends MetadataWorkload {
     losePower(broker);
     if (mayLoseWrites(broker)) {
       broker.trace("loses its disk");
+      lossy.add(broker);
       broker.machine().rebootWith(Map.of());
     }
   }

@@ -29,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -58,8 +59,8 @@ final class SimulatedReplicas {
 
     this.brokerId = broker.registration().brokerId();
     this.tier = workload.startTier(broker);
-    BrokerConfig config =
-        BrokerConfig.of(
+    Map<String, String> config =
+        new TreeMap<>(
             Map.of(
                 "replica.lag.time.max.ms",
                 String.valueOf(workload.lagTimeMaxMs()),
@@ -69,13 +70,17 @@ final class SimulatedReplicas {
                 "2000",
                 "producer.id.expiration.ms",
                 String.valueOf(Integer.MAX_VALUE)));
+    if (workload.choosesOs()) {
+      config.put("gofka.durability", "os");
+    }
     this.shard =
         new SimulatedShard(
             new ShardBus(),
             brokerId,
             broker.registration().brokerEpoch(),
-            config,
+            BrokerConfig.of(config),
             disk,
+            workload.journalBytes(),
             broker.machine().bootId(),
             tier.map(SimulatedTier::ofShard),
             new ShardClock(),

@@ -113,8 +113,8 @@ final class StallPriceSimulation {
         cluster.knownIds().stream()
             .sorted(Comparator.comparing(other -> other != id))
             .toArray(Integer[]::new);
-    create(SINGLE, Map.of(), id);
-    create(REPLICATED, Map.of("min.insync.replicas", "2"), all);
+    create(SINGLE, Map.of("gofka.durability", "os"), id);
+    create(REPLICATED, Map.of("min.insync.replicas", "2", "gofka.durability", "os"), all);
     create(SYNCED, Map.of("min.insync.replicas", "2", "gofka.durability", "fsync"), all);
     awaitFullService();
   }

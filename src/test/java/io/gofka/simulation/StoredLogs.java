@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads what the disks hold of one partition, without the code that opens logs. */
 final class StoredLogs {
@@ -25,13 +27,15 @@ final class StoredLogs {
   private record Segment(List<Batch> batches, boolean torn, long newestMs) {}
 
   private final TopicPartition partition;
+  private final Supplier<TopicIdPartition> id;
 
   /** A disk never changes an array, so a file is parsed only after a write. */
   @SuppressWarnings("UndefinedEquals") // The key is the very array.
   private final Map<byte[], Segment> parsed = new WeakHashMap<>();
 
-  StoredLogs(TopicPartition partition) {
+  StoredLogs(TopicPartition partition, Supplier<TopicIdPartition> id) {
     this.partition = partition;
+    this.id = id;
   }
 
   String folder() {
@@ -45,6 +49,7 @@ final class StoredLogs {
 
   /**
    * The replica's log up to its first gap: a recovery can't tell what follows from a torn write.
+   * The journal continues it.
    *
    * @param fromOffset earlier batches are left out
    * @param deletable earlier batches may be missing
@@ -52,22 +57,35 @@ final class StoredLogs {
   List<Batch> log(MemoryDisk disk, long fromOffset, long deletable) {
     List<Batch> log = new ArrayList<>();
     long next = -1;
+    int lastEpoch = -1;
     for (String file : segments(disk)) {
       long base = Long.parseLong(file.substring(file.indexOf('/') + 1, file.lastIndexOf('.')));
       if (base > Math.max(next, deletable)) {
         break;
       }
       Segment segment = parse(disk, file);
+      next = Math.max(next, base);
       for (Batch batch : segment.batches()) {
         next = batch.nextOffset();
-        if (next > fromOffset) {
-          log.add(batch);
-        }
+        lastEpoch = batch.leaderEpoch();
+        log.add(batch);
       }
       if (segment.torn()) {
         break;
       }
     }
+    for (StoredJournal.Entry entry : StoredJournal.of(disk, id.get())) {
+      Batch batch = entry.batch();
+      boolean fits =
+          Math.min(lastEpoch, entry.previousEpoch()) < 0 || lastEpoch == entry.previousEpoch();
+      boolean followsDeletion = batch.baseOffset() > next && batch.baseOffset() <= deletable;
+      if ((batch.baseOffset() == next && fits) || followsDeletion) {
+        next = batch.nextOffset();
+        lastEpoch = batch.leaderEpoch();
+        log.add(batch);
+      }
+    }
+    log.removeIf(batch -> batch.nextOffset() <= fromOffset);
     return log;
   }
 
@@ -81,9 +99,10 @@ final class StoredLogs {
     return batches(disk, name -> name.endsWith("-stray") || name.endsWith("-aside"));
   }
 
-  /** The batches in all folders that aren't being deleted. */
-  List<Batch> anywhere(MemoryDisk disk) {
-    return batches(disk, name -> !name.endsWith("-delete"));
+  /** The batches of the log, and those in all folders that aren't being deleted. */
+  List<Batch> anywhere(MemoryDisk disk, long deletable) {
+    List<Batch> inFolders = batches(disk, name -> !name.endsWith("-delete"));
+    return Stream.concat(inFolders.stream(), log(disk, 0, deletable).stream()).toList();
   }
 
   /** The highest timestamp in one of the partition's folders. */

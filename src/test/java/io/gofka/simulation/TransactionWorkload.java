@@ -140,6 +140,11 @@ final class TransactionWorkload extends ReplicationWorkload {
     return blackouts == Blackouts.WITHOUT_FSYNC || blackouts.hasTakeovers();
   }
 
+  @Override
+  boolean choosesOs() {
+    return isLossy() || super.choosesOs();
+  }
+
   /** When a fault may last have destroyed committed batches. */
   long lastLossMicros() {
     return lastLossMicros;
@@ -433,7 +438,7 @@ final class TransactionWorkload extends ReplicationWorkload {
 
   private Map<String, String> configsOf(String topic) {
     Map<String, String> configs = new TreeMap<>(topicConfigs());
-    if (blackouts == Blackouts.WITH_FSYNC && topic.equals(OUTPUT)) {
+    if (blackouts == Blackouts.WITH_FSYNC && choosesOs() && topic.equals(OUTPUT)) {
       configs.put(GOFKA_DURABILITY.name(), "fsync");
     }
     return configs;

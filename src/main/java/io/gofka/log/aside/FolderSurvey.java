@@ -39,6 +39,7 @@ public final class FolderSurvey {
           LogFiles.FENCE,
           LogFiles.LOG_START,
           LogFiles.SYNCED_OFFSET,
+          LogFiles.BRANCH,
           LogFiles.CLEANER_OFFSET,
           LogFiles.CLEANER_REMOVALS,
           LogFiles.GIVEN_UP_OFFSET,

@@ -3,7 +3,9 @@ package io.gofka.log.disk;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 
 /**
@@ -37,6 +39,7 @@ public final class DiskPace {
 
   private final boolean hasDisk;
   private final ArrayDeque<Write> underWay = new ArrayDeque<>();
+  private final Map<String, SyncWaits> syncWaits = new HashMap<>();
   private boolean slow;
   private long slowUntilMs;
   private List<WriteBack> writeBack = List.of();
@@ -60,6 +63,10 @@ public final class DiskPace {
     private Write(long beganMs, long slowAfterMs) {
       this.beganMs = beganMs;
       this.slowAfterMs = slowAfterMs;
+    }
+
+    public long beganMs() {
+      return beganMs;
     }
 
     private boolean isSlow(long nowMs) {
@@ -116,6 +123,11 @@ public final class DiskPace {
     if (write.isSlow(nowMs)) {
       markSlow(nowMs, "a write or sync took " + (nowMs - write.beganMs) + " ms");
     }
+  }
+
+  /** The syncs in the log directory of this name. */
+  public SyncWaits syncWaits(String directory) {
+    return syncWaits.computeIfAbsent(directory, _ -> new SyncWaits());
   }
 
   /** The result of a check of the kernel's write-back, for each log directory. */

@@ -35,6 +35,12 @@ public final class LogFiles {
   /** The first bytes of damage at the offset in the name, which a start has overwritten. */
   public static final String REPLACED_HEADER = ".header" + DAMAGED;
 
+  /** Batches from the journal that don't continue the log, from the offset in the name. */
+  public static final String UNREPLAYED = ".journal" + DAMAGED;
+
+  /** With a file's number, next to the partitions' folders. */
+  public static final String JOURNAL = "journal.";
+
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
@@ -45,6 +51,7 @@ public final class LogFiles {
   public static final String LOG_START = "log-start-offset";
   public static final String SYNCED_OFFSET = "synced-offset";
   public static final String SCRUB_STATE = "scrub-state";
+  public static final String BRANCH = "branch";
   public static final String MOVES = "directory-moves";
   public static final String PARTITION_METADATA = "partition.metadata";
 
@@ -78,6 +85,9 @@ public final class LogFiles {
    */
   public static ReserveUse reserveUse(String file) {
     int leaf = file.lastIndexOf('/') + 1;
+    if (leaf == 0 && file.startsWith(JOURNAL)) {
+      return ReserveUse.NONE;
+    }
     if (file.indexOf(SEGMENT, leaf) < 0) {
       return ReserveUse.ALL;
     }

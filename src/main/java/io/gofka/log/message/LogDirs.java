@@ -1,5 +1,7 @@
 package io.gofka.log.message;
 
+import io.gofka.log.journal.Journal;
+import io.gofka.log.journal.Journals;
 import io.gofka.platform.disk.DiskFaults;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.disk.FileDisks;
@@ -19,13 +21,15 @@ import java.util.TreeMap;
  * @param offline why each of the others can't be used, by path
  * @param reserves space for necessary writes on a full disk, by path
  * @param faults what is broken on purpose in their disks; empty when nothing may be
+ * @param journals shared by all shards
  */
 public record LogDirs(
     Disks disks,
     List<String> usable,
     SortedMap<String, String> offline,
     Map<String, FileReserve> reserves,
-    Optional<DiskFaults> faults) {
+    Optional<DiskFaults> faults,
+    Journals journals) {
   /** The subfolder of a log directory that contains the partitions' folders. */
   public static final String FOLDER = "logs";
 
@@ -41,7 +45,7 @@ public record LogDirs(
       List<String> usable,
       SortedMap<String, String> offline,
       Map<String, FileReserve> reserves) {
-    this(disks, usable, offline, reserves, Optional.empty());
+    this(disks, usable, offline, reserves, Optional.empty(), new Journals(Journal.MAX_FILE_BYTES));
   }
 
   /** Log directories on the local file system, without a reserve. */
@@ -51,7 +55,7 @@ public record LogDirs(
 
   /** The same directories, with disks that can be broken on purpose. */
   public LogDirs with(DiskFaults diskFaults) {
-    return new LogDirs(disks, usable, offline, reserves, Optional.of(diskFaults));
+    return new LogDirs(disks, usable, offline, reserves, Optional.of(diskFaults), journals);
   }
 
   /** The reserve of a directory. */

@@ -1,7 +1,10 @@
 package io.gofka.log.message;
 
+import io.gofka.log.disk.SyncWaits;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Asks for the metrics of one shard. Answered with {@link LogMeasures}. */
 public enum MeasureLogs {
@@ -21,13 +24,53 @@ public enum MeasureLogs {
   }
 
   /**
+   * The syncs in a log directory, and its journal.
+   *
+   * @param slowMeanMs see {@link SyncWaits#slowMeanMs}
+   * @param journalBytes the size of the journal's files
+   * @param wasJournalDamaged at the start
+   */
+  public record SyncMeasures(
+      SyncWaits.Totals ofJournal,
+      SyncWaits.Totals ofSegments,
+      long slowMeanMs,
+      long journalBytes,
+      boolean wasJournalDamaged) {
+    public static final SyncMeasures NONE =
+        new SyncMeasures(SyncWaits.Totals.NONE, SyncWaits.Totals.NONE, 0, 0, false);
+
+    /** For two shards, which share the journal. */
+    public SyncMeasures plus(SyncMeasures other) {
+      return new SyncMeasures(
+          ofJournal.plus(other.ofJournal),
+          ofSegments.plus(other.ofSegments),
+          Math.max(slowMeanMs, other.slowMeanMs),
+          Math.max(journalBytes, other.journalBytes),
+          wasJournalDamaged || other.wasJournalDamaged);
+    }
+
+    /** For all shards, by the path of the log directory. */
+    public static SortedMap<String, SyncMeasures> byDirectory(List<LogMeasures> shards) {
+      SortedMap<String, SyncMeasures> sums = new TreeMap<>();
+      for (LogMeasures shard : shards) {
+        shard.directories().forEach(it -> sums.merge(it.path(), it.syncs(), SyncMeasures::plus));
+      }
+      return sums;
+    }
+  }
+
+  /**
    * @param path of the log directory
    * @param offline whether the directory as a whole has failed
    * @param partitions number of the shard's partitions in it, for each condition
    * @param sizeBytes of all their segments
    */
   public record DirectoryMeasures(
-      String path, boolean offline, Map<Condition, Integer> partitions, long sizeBytes) {
+      String path,
+      boolean offline,
+      Map<Condition, Integer> partitions,
+      long sizeBytes,
+      SyncMeasures syncs) {
     public DirectoryMeasures {
       partitions = Map.copyOf(partitions);
     }

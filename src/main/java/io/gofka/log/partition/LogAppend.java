@@ -150,6 +150,15 @@ public final class LogAppend {
     return batches.get(batches.size() - 1).nextOffset();
   }
 
+  /** Whether compaction has removed records from these batches, or between them. */
+  boolean hasGaps() {
+    long records = 0;
+    for (int i = 0; i < batches.size(); i++) {
+      records += batches.get(i).recordsCount();
+    }
+    return records < endOffset() - baseOffset();
+  }
+
   /** Whether the file is open, so that writing can begin at once. */
   public boolean isOpen() {
     return file != null;
@@ -185,11 +194,6 @@ public final class LogAppend {
     } else {
       file.write(parts, position);
     }
-  }
-
-  /** Makes the written bytes durable; to be called by the thread that wrote them. */
-  void sync() throws IOException {
-    segment.syncs().sync(file);
   }
 
   /** After a failure: whether the file is longer than before. */

@@ -144,7 +144,7 @@ final class LogAppender {
     if (rollRules.mustRoll(
         segments.last(), sizeBytes, maxTimestampMs(batches), last.lastOffset(), timestampMs)) {
       log.roll(timestampMs);
-    } else if (recoveryPoint.isDue(segments.last(), log.flushedOffset())) {
+    } else if (recoveryPoint.isDue(segments.last())) {
       log.proveUpToNow();
     }
     begun = true;

@@ -47,8 +47,7 @@ public final class LogClosing {
     this.recoveryPoint = recoveryPoint;
     this.staged = new StagedFiles(disk);
     this.end = currentEnd();
-    // If the topic asks for syncs, recovery syncs every tail that it has read.
-    this.keepsRecoveryPoint = recoveryPoint.isNearEnd(end.active()) && !log.config().asksForSyncs();
+    this.keepsRecoveryPoint = recoveryPoint.isNearEnd(end.active());
   }
 
   private End currentEnd() {
@@ -96,7 +95,7 @@ public final class LogClosing {
     }
     LogDurability durability = log.durability();
     long endOffset = log.logEndOffset();
-    boolean isSynced = areErrorsReported && !durability.needsOwnSync();
+    boolean isSynced = areErrorsReported && !durability.excludesSharedSync();
     if (keepsRecoveryPoint) {
       return hasWork()
           ? Optional.of(isSynced ? durability.noteSynced(endOffset) : log.flush())

@@ -65,7 +65,7 @@ public record LogConfig(
     ThrottledReplicas followerThrottled,
     ClockMoves moves) {
 
-  /** Kafka's defaults. */
+  /** The defaults of all settings. */
   public static final LogConfig DEFAULT =
       of(TopicConfig.DEFAULTS, BrokerConfig.DEFAULTS.get(PRODUCER_ID_EXPIRATION_MS));
 
@@ -162,7 +162,7 @@ public record LogConfig(
   }
 
   /** Whether records are synced because of the topic's settings. */
-  boolean asksForSyncs() {
+  public boolean asksForSyncs() {
     return fsync || flushMessages != Long.MAX_VALUE || flushMs != Long.MAX_VALUE;
   }
 }

@@ -13,13 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Knows which part of a log is durable, and what an append has to wait for. Part of {@link
- * PartitionLog}, on its thread.
+ * Knows which part of a log is durable, in its segments or in the journal, and what an append has
+ * to wait for. Part of {@link PartitionLog}, on its thread.
  *
  * <p>A sync always includes everything before an offset: complete segments that are not yet durable
  * are synced together with the active one.
  */
 public final class LogDurability {
+  /** With so many waiting bytes, a sync of the segment costs less than writing them twice. */
+  static final int MAX_SUBMITTED_BYTES = 64 * 1024;
+
   private final Disk disk;
   private final String folder;
   private final SegmentList segments;
@@ -28,6 +31,14 @@ public final class LogDurability {
   private final boolean hasUnreportedCut;
   private LogConfig config;
   private long flushedOffset;
+  private final long syncedOffsetAtOpening;
+  // The ends of the appends that are durable in the journal, and of those on their way there.
+  private long journaledOffset;
+  private long submittedOffset;
+  private int submittedBytes;
+  private boolean lacksJournaledRecords;
+  // Records below it were appended before flush.messages was reached.
+  private long exemptOffset;
   // What recovery has read from the page cache: it has to be written again before a sync counts.
   private Optional<TailRewrite> unproven;
   private Optional<TailRewrite.Damage> tailDamage = Optional.empty();
@@ -47,6 +58,7 @@ public final class LogDurability {
     this.syncedOffset = new SyncedOffsetFile(disk, folder, partition, recovered.syncedOffset());
     this.config = config;
     this.flushedOffset = recovered.flushedOffset();
+    this.syncedOffsetAtOpening = recovered.syncedOffset();
     this.unproven =
         recovered
             .unproven()
@@ -80,9 +92,24 @@ public final class LogDurability {
     config = changed;
   }
 
-  /** Records below this offset are durable. */
+  /** Records below this offset have an index, or this process has synced them in their segments. */
   long flushedOffset() {
     return flushedOffset;
+  }
+
+  /** Records below this offset are durable in their segments. */
+  public long syncedOffset() {
+    return Math.max(flushedOffset, syncedOffsetAtOpening);
+  }
+
+  /** Records below this offset are durable in their segments, or in the journal. */
+  public long durableOffset() {
+    return Math.max(syncedOffset(), journaledOffset);
+  }
+
+  /** Whether only the journal keeps some records through a power failure. */
+  public boolean needsJournal() {
+    return submittedOffset > syncedOffset();
   }
 
   /** The next start learns from the {@link SyncedOffsetFile} that records below are durable. */
@@ -91,7 +118,7 @@ public final class LogDurability {
   }
 
   /** Writes the tail again that recovery has read, so that the next sync doesn't have to. */
-  Optional<DiskTask> rewriteUnproven() {
+  public Optional<DiskTask> rewriteUnproven() {
     return unproven.map(
         tail ->
             new DiskTask() {
@@ -107,14 +134,63 @@ public final class LogDurability {
             });
   }
 
-  /**
-   * Whether the records below {@code endOffset} have to be durable before they can be acknowledged
-   * or read: either the topic requires it for all records, or {@code flush.messages} is reached.
-   */
-  public boolean mustSync(long endOffset) {
-    return endOffset > flushedOffset
-        && (config.fsync() || endOffset - flushedOffset >= config.flushMessages());
+  /** See {@link PartitionLog#durableEndOffset}. */
+  long durableEndOffset(long logEndOffset) {
+    long unsynced = logEndOffset - durableOffset();
+    if (config.syncsEachRecord()) {
+      return durableOffset();
+    }
+    return unsynced < config.flushMessages()
+        ? logEndOffset
+        : Math.max(durableOffset(), exemptOffset);
   }
+
+  void beforeAppend(long logEndOffset) {
+    exemptOffset = durableEndOffset(logEndOffset);
+  }
+
+  // ---- the journal
+
+  /** Whether the replay has ended before the log's last entry. */
+  public boolean lacksJournaledRecords() {
+    return lacksJournaledRecords;
+  }
+
+  void onReplayEndedEarly() {
+    lacksJournaledRecords = true;
+  }
+
+  /** Whether an append that is part of the log can become durable in the journal. */
+  public boolean maySubmit(LogAppend append) {
+    return config.syncsEachRecord()
+        && append.baseOffset() == Math.max(durableOffset(), submittedOffset)
+        && submittedBytes + append.sizeBytes() < MAX_SUBMITTED_BYTES
+        && !append.hasGaps();
+  }
+
+  public void onSubmitted(LogAppend append) {
+    submittedOffset = append.endOffset();
+    submittedBytes += append.sizeBytes();
+  }
+
+  /** Whether the records below the offset become durable with the journal's next blocks. */
+  public boolean isSubmitted(long endOffset) {
+    return endOffset <= submittedOffset;
+  }
+
+  /** The oldest submitted append is durable. */
+  public void onJournaled(long endOffset, int sizeBytes) {
+    journaledOffset = endOffset;
+    submittedBytes -= sizeBytes;
+  }
+
+  /** The oldest submitted append has failed, and so will all later ones. */
+  public void onJournalFailed(int sizeBytes) {
+    submittedOffset = journaledOffset;
+    submittedBytes -= sizeBytes;
+  }
+
+  // ---- the segments
 
   /** Makes everything below {@code upTo}, the log's end, durable. */
   DiskTask sync(long upTo) throws IOException {
@@ -144,21 +220,8 @@ public final class LogDurability {
   }
 
   /** Whether a sync would write records again, or has to include removed segments. */
-  boolean needsOwnSync() {
+  boolean excludesSharedSync() {
     return unproven.isPresent() || !leaving.isEmpty();
-  }
-
-  /** Writes an append, and makes it and everything before it durable. */
-  public DiskTask writeAndSync(LogAppend append) throws IOException {
-    long upTo = append.endOffset();
-    return new SegmentSync(
-        disk,
-        folder,
-        unproven,
-        completeButUnsynced(),
-        append,
-        List.of(syncedOffset.advanceTo(upTo)),
-        () -> onSynced(upTo));
   }
 
   /**
@@ -167,7 +230,6 @@ public final class LogDurability {
   List<DiskTask> repair(List<Segment> unflushed, boolean syncFailed, long upTo) throws IOException {
     boolean rewrite = syncFailed || unproven.isPresent();
     List<DiskTask> plan = new ArrayList<>();
-    plan.add(syncedOffset.goBackTo(segments.lastBatchEnd()));
     plan.add(new LogRepair(disk, folder, unflushed, flushedOffset, rewrite, () -> onSynced(upTo)));
     // On the worker: a waiting sync runs before this thread learns that the repair is done.
     unproven.ifPresent(tail -> plan.add(tail::onRepaired));
@@ -179,10 +241,8 @@ public final class LogDurability {
    * disk space.
    */
   public DiskTask removeFailedAppend(LogAppend append) {
-    DiskTask forgetSync = syncedOffset.goBackTo(segments.lastBatchEnd());
     return () -> {
       if (append.hasLeftBytes()) {
-        forgetSync.run();
         append.cutOff();
       }
     };

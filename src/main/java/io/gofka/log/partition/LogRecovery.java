@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
@@ -55,7 +56,11 @@ public final class LogRecovery {
   private boolean isOnlyReplica;
   private Optional<LogPast> past = Optional.empty();
   private boolean hasScrubState;
+  private boolean hasBranch;
   private long minLogStart;
+  private LongSupplier restoredFrom = () -> Long.MAX_VALUE;
+  private long journaledEndOffset;
+  private boolean leavesSync;
   private long missingEndOffset;
 
   LogRecovery(
@@ -145,10 +150,27 @@ public final class LogRecovery {
     return this;
   }
 
+  /**
+   * The caller replays the journal, and then syncs the log.
+   *
+   * @param offset from where the journal has all acknowledged records. From there on, recovery cuts
+   *     off a torn end without a copy or a warning.
+   * @param endOffset of the journal's last entry for this log; 0 if there is none
+   */
+  public LogRecovery restoredFrom(LongSupplier offset, long endOffset) {
+    restoredFrom = offset;
+    journaledEndOffset = endOffset;
+    leavesSync = true;
+    return this;
+  }
+
   public PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
     RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
     log.compaction().restore(cleaned);
+    if (hasBranch) {
+      log.restoreBranch();
+    }
     if (hasScrubState) {
       log.damage().restore();
     }
@@ -162,6 +184,7 @@ public final class LogRecovery {
       SegmentSwap.recover(disk, folder, partition);
       names = disk.list(folder);
     }
+    hasBranch = names.contains(LogFiles.BRANCH);
     hasScrubState = names.contains(LogFiles.SCRUB_STATE);
     if (names.contains(LogFiles.CLEANER_OFFSET)) {
       cleaned = CleanerCheckpoint.read(disk, folder, partition);
@@ -198,6 +221,7 @@ public final class LogRecovery {
         new SegmentRecovery(
                 disk, folder, partition, config, timestampMs, cleaned, deletedOffsets, aborted)
             .stoppingAtDamage(past, isOnlyReplica)
+            .restoredFrom(restoredFrom, journaledEndOffset)
             .knowing(recent.orElseGet(LeaderEpochs::new))
             .recover(
                 baseOffsets, indexOffsets, knownLogStart, Math.max(synced, syncedBefore(stored)));
@@ -415,7 +439,7 @@ public final class LogRecovery {
       toProve.remove(active); // Last: its index proves that everything before it is durable.
       toProve.add(active);
     }
-    boolean synced = !toProve.isEmpty() || config.asksForSyncs();
+    boolean synced = !toProve.isEmpty() || (config.asksForSyncs() && !leavesSync);
     if (!toProve.isEmpty() || (tail > 0 && synced)) {
       toSync.addAll(toProve);
       toSync.remove(active);

@@ -1,22 +1,16 @@
 package io.gofka.log.partition;
 
-import java.util.Optional;
-
-/** Appends to one log that are written together and, where required, synced together. */
+/** Appends to one log that are written together. */
 public interface LogWrite {
   /** The log that the write was made for; the partition may have another one when it is written. */
   PartitionLog log();
 
-  /** What is to be written; empty when only a sync is needed. */
-  Optional<LogAppend> append();
+  LogAppend append();
 
   /** Wall clock time of the append. */
   long timestampMs();
 
-  /** Whether it has to be synced before it can be acknowledged or read. */
-  boolean mustSync();
-
-  /** The records are part of the log, and as durable as required. */
+  /** The records are part of the log. They may not be durable yet. */
   void onWritten();
 
   /**

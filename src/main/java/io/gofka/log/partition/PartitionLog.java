@@ -54,6 +54,8 @@ public final class PartitionLog {
   private final LogDurability durability;
   private long appendedBytes;
   private long highWatermark;
+  private long branch;
+  private boolean isReplaying;
   // A failed first append may leave files of this log in the folder without the topic id.
   private volatile boolean ownsFolder;
 
@@ -78,8 +80,8 @@ public final class PartitionLog {
     this.producers = recovered.producers();
     this.snapshots = recovered.snapshots();
     this.snapshots.keepAlso(
-        offset -> tier.pointer().isPresent() && segments.containing(offset).baseOffset() == offset);
-    this.snapshots.syncWhile(() -> tier.pointer().isPresent());
+        offset -> mayBeTiered() && segments.containing(offset).baseOffset() == offset);
+    this.snapshots.syncWhile(this::mayBeTiered);
     this.recoveryPoint = recovered.recoveryPoint();
     this.retention =
         new LogRetention(
@@ -217,6 +219,30 @@ public final class PartitionLog {
     return tier;
   }
 
+  /** A replay precedes the log's pointer. */
+  private boolean mayBeTiered() {
+    return isReplaying || tier.pointer().isPresent();
+  }
+
+  void replaying(boolean now) {
+    isReplaying = now;
+  }
+
+  /** See {@link BranchFile}. */
+  public long branch() {
+    return branch;
+  }
+
+  void restoreBranch() throws IOException {
+    branch = BranchFile.read(disk, folder, partition);
+  }
+
+  /** With the wall clock, it is also above the branches of the partition's earlier folders. */
+  private void raiseBranch(long timestampMs) throws IOException {
+    branch = Math.max(branch + 1, timestampMs);
+    BranchFile.write(disk, folder, partition, branch);
+  }
+
   public LogDamage damage() {
     return damage;
   }
@@ -225,9 +251,22 @@ public final class PartitionLog {
     return durability;
   }
 
-  /** Records below this offset are durable. */
+  /** Records below this offset are synced in their segments. */
   public long flushedOffset() {
     return durability.flushedOffset();
+  }
+
+  /**
+   * Records below this offset are as durable as the topic requires. Later records must not be
+   * acknowledged or read.
+   */
+  public long durableEndOffset() {
+    return durability.durableEndOffset(logEndOffset());
+  }
+
+  /** Whether records wait for a sync that the journal doesn't make. */
+  public boolean needsOwnSync() {
+    return durableEndOffset() < logEndOffset() && !durability.isSubmitted(logEndOffset());
   }
 
   /** Bytes appended since this log was opened. */
@@ -391,6 +430,7 @@ public final class PartitionLog {
    */
   public void commit(LogAppend append, long timestampMs, long nowMs) {
     appendedBytes += append.sizeBytes();
+    durability.beforeAppend(logEndOffset());
     appender.commit(append, timestampMs, nowMs);
   }
 
@@ -478,7 +518,8 @@ public final class PartitionLog {
 
   /**
    * As {@link #deleteBefore}, but the batch in which the new start lies is synced first. Without
-   * that batch, a mirrored log would end inside one of its source's, where nothing can continue it.
+   * that batch, the log would end inside a batch of the journal or of a mirror's source, where
+   * nothing can continue it.
    */
   public void syncAndDeleteBefore(long offset) throws IOException {
     syncBefore(offset);
@@ -568,9 +609,7 @@ public final class PartitionLog {
    */
   public void tidy(long timestampMs, long idleSinceMs) throws IOException {
     producers.expire(timestampMs, config.producerIdExpirationMs());
-    if (appender.isOnDisk()
-        && (recoveryPoint.isBehind(active(), flushedOffset())
-            || recoveryPoint.isLeftBehind(active(), idleSinceMs))) {
+    if (appender.isOnDisk() && recoveryPoint.isLeftBehind(active(), idleSinceMs)) {
       proveUpToNow();
     }
     for (Segment segment : segments.all()) {
@@ -611,7 +650,7 @@ public final class PartitionLog {
       return truncateFullyAndStartAt(offset, timestampMs);
     }
     new LogTruncation(disk, folder, partition).truncateTo(offset);
-    return reopened(timestampMs);
+    return reopenedAfterCut(timestampMs);
   }
 
   /** The first half of {@link #truncateTo} for an offset within the log; changes nothing. */
@@ -622,7 +661,7 @@ public final class PartitionLog {
   /** The second half. */
   public PartitionLog truncateAt(LogCut cut, long timestampMs) throws IOException {
     new LogTruncation(disk, folder, partition).truncateAt(cut);
-    return reopened(timestampMs);
+    return reopenedAfterCut(timestampMs);
   }
 
   /**
@@ -642,12 +681,19 @@ public final class PartitionLog {
     if (!appender.isOnDisk()) {
       makeFolder();
     }
+    // The journal's entries will continue the new start, which must not be lost with the folder.
+    PartitionMetadata.sync(disk, folder);
+    disk.syncFolder(Disk.ROOT);
+    raiseBranch(timestampMs);
     new LogTruncation(disk, folder, partition)
         .truncateFullyAndStartAt(offset, producerState, logStartOffset());
     return reopened(timestampMs);
   }
 
-  /** Keeps the files under another folder name. A full truncation must follow, on this worker. */
+  /**
+   * Keeps the files under another folder name. The log must be synced, since no replay of the
+   * journal reaches them there. A full truncation must follow, on this worker.
+   */
   public void setAside(String name) throws IOException {
     long moves = MoveCount.read(disk, folder, Optional.of(partition));
     disk.rename(folder, name);
@@ -656,6 +702,15 @@ public final class PartitionLog {
     if (moves != 0) { // An old copy in another log directory must not win at the next start.
       MoveCount.write(disk, folder, partition, MoveCount.next(moves));
     }
+  }
+
+  /** Until the records before the cut are synced, they may need their entries in the journal. */
+  private PartitionLog reopenedAfterCut(long timestampMs) throws IOException {
+    PartitionLog log = reopened(timestampMs);
+    if (log.durability.syncedOffset() >= log.logEndOffset()) {
+      log.raiseBranch(timestampMs);
+    }
+    return log;
   }
 
   private PartitionLog reopened(long timestampMs) throws IOException {
@@ -701,6 +756,11 @@ public final class PartitionLog {
    */
   public long unprovenSinceMs() {
     return recoveryPoint.unprovenSinceMs(active());
+  }
+
+  /** See {@link RecoveryPoint#lacksProof}. */
+  public boolean lacksProof() {
+    return appender.isOnDisk() && recoveryPoint.lacksProof(active(), flushedOffset());
   }
 
   private DiskTask proof() throws IOException {

@@ -69,6 +69,14 @@ public final class PartitionMetadata {
         : !names.stream().allMatch(LogFiles.PARTITION_METADATA::equals);
   }
 
+  /** Whether the folder names no topic, and has only files that precede a log's first sync. */
+  public static boolean wasNeverSynced(Disk disk, String folder) throws IOException {
+    List<String> early =
+        List.of(LogFiles.SEGMENT, LogFiles.PARTITION_METADATA, LogFiles.RECENT_EPOCHS);
+    return LogDirectory.topicIdOf(disk, folder, folder).isEmpty()
+        && disk.list(folder).stream().allMatch(name -> early.stream().anyMatch(name::endsWith));
+  }
+
   /**
    * Must precede the first report that records of the folder are durable, unless {@link
    * Disk#syncTogether} has synced the folder.

@@ -28,8 +28,8 @@ import java.util.Optional;
  *   <li>after {@link #INTERVAL_BYTES}, if they were appended over at least {@link #WRITTEN_BACK_MS}
  *       or the log has become idle;
  *   <li>after {@link #MAX_BYTES} in any case;
- *   <li>after about an hour, see {@code ShardTidying};
- *   <li>when records are durable in a segment that has no index yet.
+ *   <li>for a few logs at a time, after about an hour or when {@link #lacksProof} holds; see {@code
+ *       ShardTidying}.
  * </ul>
  *
  * <p>Used by the log's owner; what has to wait for the disk is a {@link DiskTask}. Creating a task
@@ -125,20 +125,18 @@ final class RecoveryPoint {
     lastAppendMs = nowMs;
   }
 
-  /**
-   * Whether the recovery point should advance within the active segment.
-   *
-   * @param flushedOffset up to which the log is durable
-   */
-  boolean isDue(Segment active, long flushedOffset) {
-    boolean known = active.baseOffset() == segmentBaseOffset;
+  /** Whether the recovery point should advance within the active segment. */
+  boolean isDue(Segment active) {
     int unproven = unprovenBytes(active);
     boolean writtenBack = lastAppendMs - firstAppendMs >= WRITTEN_BACK_MS;
-    boolean much =
-        unproven >= (writtenBack ? thresholds.intervalBytes() : thresholds.maxBytes())
-            && unproven >= producers.size() * BYTES_PER_PRODUCER;
-    boolean first = (!known || provenBytes == 0) && flushedOffset > active.baseOffset();
-    return much || first;
+    return unproven >= (writtenBack ? thresholds.intervalBytes() : thresholds.maxBytes())
+        && unproven >= producers.size() * BYTES_PER_PRODUCER;
+  }
+
+  /** Whether the segment has synced records but no index yet, or {@link #isBehind} holds. */
+  boolean lacksProof(Segment active, long flushedOffset) {
+    boolean hasIndex = unprovenBytes(active) < active.sizeBytes();
+    return isBehind(active, flushedOffset) || (!hasIndex && flushedOffset > active.baseOffset());
   }
 
   /**

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
@@ -69,6 +70,8 @@ final class SegmentRecovery {
   private final List<OffsetRange> damage = new ArrayList<>();
   private long logStartOffset;
   private long syncedOffset;
+  private LongSupplier restoredFrom = () -> Long.MAX_VALUE;
+  private long journaledEndOffset;
   private long provenOffset;
   private boolean hasCutDamage;
   private Optional<OffsetAndEpoch> lastProven = Optional.empty();
@@ -133,6 +136,19 @@ final class SegmentRecovery {
     return this;
   }
 
+  /** See {@link LogRecovery#restoredFrom}. */
+  SegmentRecovery restoredFrom(LongSupplier offset, long endOffset) {
+    restoredFrom = offset;
+    journaledEndOffset = endOffset;
+    return this;
+  }
+
+  /** Whether the log may be cut at this offset, because the replay brings its record back. */
+  private boolean isJournaled(long offset) {
+    return offset < journaledEndOffset
+        && offset >= Math.max(syncedOffset, restoredFrom.getAsLong());
+  }
+
   /** See {@link RecentEpochs}. */
   SegmentRecovery knowing(LeaderEpochs recent) {
     recentEpochs = recent;
@@ -164,7 +180,8 @@ final class SegmentRecovery {
             logStartOffset);
       }
       refuseUnexplained();
-      setAside(live); // The crash has lost even the first segment's directory entry.
+      setAside(
+          live, logStartOffset); // The crash has lost even the first segment's directory entry.
     } else {
       walk(live);
     }
@@ -326,7 +343,7 @@ final class SegmentRecovery {
         unproven.add(found.segment);
       }
       if (!rest.isEmpty()) {
-        setAside(rest);
+        setAside(rest, found.segment.endOffset());
       }
       return;
     }
@@ -483,7 +500,8 @@ final class SegmentRecovery {
               laterEpoch,
               epoch -> epoch <= laterEpoch || past.isEmpty() || past.get().mayHaveEpoch(epoch),
               recentEpochs::certainEpochAt);
-      var scan = new TailScan(file, bounds, config.indexIntervalBytes());
+      var scan =
+          new TailScan(file, bounds, config.indexIntervalBytes()).replacing(this::isJournaled);
       Indexed found = scan.run(known);
       if (scan.unreadable().isPresent() && past.isEmpty()) {
         throw scan.unreadable().get();
@@ -546,8 +564,11 @@ final class SegmentRecovery {
     boolean mayHaveLostPower = past.get().mayHaveLostPower();
     boolean reachesSyncedOffset = segment.endOffset() >= syncedOffset;
     boolean mayBeUnsynced = reachesSyncedOffset && !damagedIndexes.contains(segment.baseOffset());
-    if (found.isUnreadable) {
+    if (found.isUnreadable && !(mayBeUnsynced && isJournaled(segment.endOffset()))) {
       return Optional.of(Kind.UNREADABLE);
+    }
+    if (mayBeUnsynced && segment.endOffset() >= restoredFrom.getAsLong()) {
+      return Optional.empty();
     }
     boolean hasNoRecords = found.fileSize - segment.sizeBytes() <= RecordBatch.HEADER_BYTES;
     if (isOnlyReplica && !reachesSyncedOffset && hasNoRecords) {
@@ -622,7 +643,9 @@ final class SegmentRecovery {
     DiskFile file = disk.open(segment.path());
     try {
       verifyBefore(file, found);
-      prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn, next);
+      if (segment.endOffset() < restoredFrom.getAsLong()) {
+        prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn, next);
+      }
       file.truncate(segment.sizeBytes());
       segment.writtenMs().ifPresent(writtenMs -> disk.noteWritten(segment.path(), writtenMs));
       file.sync();
@@ -685,15 +708,25 @@ final class SegmentRecovery {
     }
   }
 
-  /** Renames segments that don't continue the log. They are kept for a manual inspection. */
-  private void setAside(List<Long> baseOffsets) throws IOException {
-    LOG.warn(
-        "{}: segments {} are renamed and not used: the segment before them has lost its end, which was not synced",
-        partition,
-        baseOffsets);
+  /**
+   * Removes segments that don't continue the log. They are kept for a manual inspection, unless the
+   * journal has their acknowledged records.
+   */
+  private void setAside(List<Long> baseOffsets, long endOffset) throws IOException {
+    boolean areKept = endOffset < restoredFrom.getAsLong();
+    if (areKept) {
+      LOG.warn(
+          "{}: segments {} are renamed and not used: the segment before them has lost its end, which was not synced",
+          partition,
+          baseOffsets);
+    }
     for (long baseOffset : baseOffsets) {
-      String name = LogFiles.name(baseOffset, LogFiles.SEGMENT);
-      disk.rename(LogFiles.in(folder, name), LogFiles.in(folder, name + LogFiles.DAMAGED));
+      String path = LogFiles.segment(folder, baseOffset);
+      if (areKept) {
+        disk.rename(path, path + LogFiles.DAMAGED);
+      } else {
+        disk.delete(path);
+      }
     }
     // Durable before the log is used: after another crash they must not follow new records.
     disk.syncFolder(folder);

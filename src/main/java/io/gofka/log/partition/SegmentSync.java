@@ -19,7 +19,6 @@ final class SegmentSync implements DiskTask {
   private final String folder;
   private final Optional<TailRewrite> first;
   private final List<Segment> segments;
-  private final Optional<LogAppend> append;
   private final List<DiskFile> files;
   private final List<Segment> lenders = new ArrayList<>(1);
   private final List<Unopened> toOpen = new ArrayList<>(0);
@@ -44,36 +43,10 @@ final class SegmentSync implements DiskTask {
       List<DiskTask> afterSync,
       Runnable done)
       throws IOException {
-    this(disk, folder, first, segments, Optional.empty(), afterSync, done);
-  }
-
-  /** Writes {@code append} first, and syncs its segment as well. */
-  SegmentSync(
-      Disk disk,
-      String folder,
-      Optional<TailRewrite> first,
-      List<Segment> segments,
-      LogAppend append,
-      List<DiskTask> afterSync,
-      Runnable done)
-      throws IOException {
-    this(disk, folder, first, segments, Optional.of(append), afterSync, done);
-  }
-
-  private SegmentSync(
-      Disk disk,
-      String folder,
-      Optional<TailRewrite> first,
-      List<Segment> segments,
-      Optional<LogAppend> append,
-      List<DiskTask> afterSync,
-      Runnable done)
-      throws IOException {
     this.disk = disk;
     this.folder = folder;
     this.first = first;
-    this.segments = new ArrayList<>(segments);
-    this.append = append;
+    this.segments = List.copyOf(segments);
     this.files = new ArrayList<>(segments.size());
     this.afterSync = List.copyOf(afterSync);
     this.done = done;
@@ -87,7 +60,6 @@ final class SegmentSync implements DiskTask {
         toOpen.add(new Unopened(segment, segment.sizeBytes()));
       }
     }
-    append.ifPresent(written -> this.segments.add(written.segment()));
     this.newName = this.segments.stream().anyMatch(segment -> !segment.isNameSynced());
   }
 
@@ -96,11 +68,6 @@ final class SegmentSync implements DiskTask {
     try {
       if (first.isPresent()) {
         first.get().run();
-      }
-      if (append.isPresent()) {
-        append.get().write();
-        append.get().sync();
-        append.get().letGo();
       }
       for (int i = 0; i < files.size(); i++) {
         lenders.get(i).syncs().sync(files.get(i));

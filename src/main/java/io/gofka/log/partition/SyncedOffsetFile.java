@@ -69,19 +69,6 @@ final class SyncedOffsetFile {
   }
 
   /**
-   * To be run before a repair truncates the log at {@code offset}: data after it may have been
-   * synced just before the failure, but is not part of the log.
-   */
-  DiskTask goBackTo(long offset) {
-    return () -> takeBack(offset);
-  }
-
-  private synchronized void takeBack(long offset) throws IOException {
-    truncateTo(disk, folder, partition, offset);
-    written = Math.min(written, offset);
-  }
-
-  /**
    * Lowers the stored offset durably, before the log is truncated at {@code offset}. In place,
    * since a full disk may have no space for a new file. If a power failure damages it, the file is
    * ignored, which is always safe.

@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
  *       is removed before a session. Leader epochs don't show whether the leader has records in
  *       that gap.
  *   <li>The leader's high watermark is used only after the leader has confirmed that this log is a
- *       prefix of its own, and only up to this log's end (KAFKA-14704).
+ *       prefix of its own, and only up to this log's durable end (KAFKA-14704).
  *   <li>An offset is acknowledged only when the records below it are part of the log under this
  *       leader epoch, and durable if the topic requires that.
  *   <li>A log that knows a later leader epoch than the image is not changed: the image is outdated.
@@ -69,12 +69,9 @@ public final class FollowerReplica {
 
   /**
    * Append the records, after all earlier ones. The owner calls {@link #onAppended} when they are
-   * part of the log and as durable as the topic requires, otherwise {@link #onAppendFailed}.
+   * part of the log, otherwise {@link #onAppendFailed}.
    */
   public record Append(Pushed pushed) implements Effect {}
-
-  /** Make everything in the log durable, then call {@link #onSynced}. */
-  public record Sync() implements Effect {}
 
   /**
    * Truncate the log to {@code offset} or below, then call {@link #onTruncated}. Leader epochs that
@@ -139,10 +136,10 @@ public final class FollowerReplica {
   private final LongSupplier sessions;
   private State state = State.DISCONNECTED;
   private boolean connected;
-  private boolean syncing;
   private long session;
   private int appending;
   private long nextOffset;
+  private long acknowledgedOffset;
   private long leaderHighWatermark = -1;
   private long leaderLogStartOffset = -1;
   private long highWatermark;
@@ -218,8 +215,13 @@ public final class FollowerReplica {
       throw new IllegalStateException("no append in progress for " + name());
     }
     appending -= count;
+    return onDurable(nowMs);
+  }
+
+  /** More of the log is as durable as the topic requires. */
+  public List<Effect> onDurable(long nowMs) {
     List<Effect> effects = new ArrayList<>(2);
-    if (state == State.FOLLOWING) {
+    if (state == State.FOLLOWING && log.durableEndOffset() > acknowledgedOffset) {
       acknowledge(nowMs, effects);
     }
     advance(nowMs, effects);
@@ -257,17 +259,6 @@ public final class FollowerReplica {
     } else {
       maybePrepare(nowMs, effects);
     }
-    return effects;
-  }
-
-  /** The {@link Sync} is complete or has failed. */
-  public List<Effect> onSynced(long nowMs) {
-    syncing = false;
-    List<Effect> effects = new ArrayList<>(1);
-    if (state == State.PREPARING && log.durableEndOffset() < log.logEndOffset()) {
-      pause(nowMs);
-    }
-    prepare(nowMs, effects);
     return effects;
   }
 
@@ -345,7 +336,7 @@ public final class FollowerReplica {
 
   /** Sends {@code Follow} as soon as no append is in progress and the log is durable. */
   private void prepare(long nowMs, List<Effect> effects) {
-    if (state != State.PREPARING || appending > 0 || syncing) {
+    if (state != State.PREPARING || appending > 0) {
       return;
     }
     long endOffset = log.logEndOffset();
@@ -362,12 +353,11 @@ public final class FollowerReplica {
       return;
     }
     if (log.durableEndOffset() < log.logEndOffset()) {
-      syncing = true;
-      effects.add(new Sync());
       return;
     }
     session = sessions.getAsLong();
     nextOffset = log.logEndOffset();
+    acknowledgedOffset = nextOffset;
     leaderHighWatermark = -1;
     leaderLogStartOffset = -1;
     become(State.JOINING, OptionalLong.of(nowMs + joinTimeout.nextMs()));
@@ -500,7 +490,7 @@ public final class FollowerReplica {
   }
 
   private void advance(long nowMs, List<Effect> effects) {
-    long committed = Math.min(leaderHighWatermark, log.logEndOffset());
+    long committed = Math.min(leaderHighWatermark, log.durableEndOffset());
     if (committed > highWatermark) {
       highWatermark = committed;
       effects.add(new HighWatermarkAdvanced(committed));
@@ -517,6 +507,7 @@ public final class FollowerReplica {
 
   private void acknowledge(long nowMs, List<Effect> effects) {
     deadlineMs = OptionalLong.of(nowMs + ACK_AT_LEAST_EVERY_MS);
+    acknowledgedOffset = log.durableEndOffset();
     // A tiered log follows at once only as far as its pointer's start.
     long deletedEnd =
         log.pointer().isEmpty()
@@ -529,7 +520,7 @@ public final class FollowerReplica {
                 partition,
                 leaderEpoch,
                 session,
-                log.durableEndOffset(),
+                acknowledgedOffset,
                 Math.max(deletedEnd, log.logStartOffset()))));
   }
 

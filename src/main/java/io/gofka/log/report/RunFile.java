@@ -23,7 +23,9 @@ import java.util.regex.Pattern;
  *
  * <p>The file is text with a stamp. Its first line has the version, broker id, incarnation id,
  * broker epoch, boot id and number of directories. Each further line has a replica's topic id,
- * topic, partition, state, offset and leader epoch.
+ * topic, partition, state, offset and leader epoch. {@link State#JOURNALED} is written as {@code
+ * CACHED} with a seventh word, because release 0.5.0 ignores the journal and must not trust the
+ * log.
  *
  * @param bootId of the kernel; empty if unknown
  * @param directories how many log directories the broker had
@@ -46,6 +48,8 @@ public record RunFile(
     CACHED,
     /** Each record was synced before it was acknowledged. */
     SYNCED,
+    /** The same, but perhaps only in the journal. */
+    JOURNALED,
     /** The log was synced and closed. */
     CLOSED,
     /** A sync has failed, or the log is offline. */
@@ -114,10 +118,10 @@ public record RunFile(
     Map<TopicIdPartition, Replica> replicas = new HashMap<>();
     for (String line : lines.subList(1, lines.size())) {
       String[] words = line.split(" ", -1);
+      State state = State.valueOf(words[words.length > 6 ? 6 : 3]);
       replicas.put(
           new TopicIdPartition(UUID.fromString(words[0]), words[1], Integer.parseInt(words[2])),
-          new Replica(
-              State.valueOf(words[3]), Long.parseLong(words[4]), Integer.parseInt(words[5])));
+          new Replica(state, Long.parseLong(words[4]), Integer.parseInt(words[5])));
     }
     return Optional.of(
         new RunFile(
@@ -139,19 +143,22 @@ public record RunFile(
         run.epoch(),
         bootId.orElse(UNKNOWN),
         directories);
-    replicas.forEach(
-        (id, replica) ->
-            line(
-                text,
-                id.topicId(),
-                id.topic(),
-                id.partition(),
-                replica.state(),
-                replica.offset(),
-                replica.lastEpoch()));
+    replicas.forEach((id, replica) -> line(text, id, replica));
     disk.replace(
         name.toString(),
         Stamp.text(NO_OWNER, name.toString(), text.toString().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static void line(StringBuilder text, TopicIdPartition id, Replica replica) {
+    boolean isJournaled = replica.state() == State.JOURNALED;
+    line(
+        text,
+        id.topicId(),
+        id.topic(),
+        id.partition(),
+        isJournaled ? State.CACHED : replica.state(),
+        replica.offset(),
+        replica.lastEpoch() + (isJournaled ? " " + State.JOURNALED : ""));
   }
 
   private static void line(StringBuilder text, Object... words) {

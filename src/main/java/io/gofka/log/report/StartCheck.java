@@ -31,13 +31,15 @@ public final class StartCheck {
    * @param lastEpoch of its last record, -1 for none
    * @param highWatermark from the checkpoint in Kafka's format, which every release writes
    * @param hasCutDamage whether recovery has cut off more than a killed process leaves
+   * @param isReplayed whether the journal was whole, and the log has reached its last entry
    */
   public record Opened(
       Optional<String> directory,
       long endOffset,
       int lastEpoch,
       long highWatermark,
-      boolean hasCutDamage) {}
+      boolean hasCutDamage,
+      boolean isReplayed) {}
 
   private final BrokerImage broker;
   private final Optional<String> bootId;
@@ -62,7 +64,7 @@ public final class StartCheck {
     // A missing folder may have been in any directory.
     Collection<String> searched = log.directory().map(Set::of).orElse(files.keySet());
     List<RunFile> current = currentFiles(searched, partition);
-    Optional<Replica> noted = noted(current, partition);
+    Optional<Replica> noted = noted(current, partition).map(replica -> asFound(replica, log));
     boolean lacksFolder = log.directory().isEmpty();
     // Recovery refuses to cut synced records. The noted offset of other records lags.
     boolean isSynced =
@@ -83,6 +85,13 @@ public final class StartCheck {
     return isShort && (lacksFolder || verdict == Verdict.WHOLE) ? Verdict.LOST : verdict;
   }
 
+  /** Without its journal, a log has kept its records only if the page cache has. */
+  private static Replica asFound(Replica noted, Opened log) {
+    return noted.state() == State.JOURNALED && log.isReplayed()
+        ? new Replica(State.SYNCED, noted.offset(), noted.lastEpoch())
+        : noted;
+  }
+
   private Verdict judgeStop(
       List<RunFile> current, Optional<Replica> noted, int searched, boolean lacksFolder) {
     if (broker.lastServed().isEmpty()) {
@@ -95,7 +104,7 @@ public final class StartCheck {
     }
     return switch (noted.map(Replica::state).orElse(State.CACHED)) {
       case CLOSED, SYNCED -> Verdict.WHOLE;
-      case CACHED ->
+      case CACHED, JOURNALED ->
           bootId.isPresent() && current.stream().allMatch(file -> file.bootId().equals(bootId))
               ? Verdict.WHOLE
               : Verdict.DOUBTFUL;

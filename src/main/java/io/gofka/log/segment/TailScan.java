@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.function.LongToIntFunction;
 
 /**
@@ -28,6 +29,7 @@ public final class TailScan {
   private final DiskFile file;
   private final Bounds bounds;
   private final int indexIntervalBytes;
+  private LongPredicate hasCopy = _ -> false;
   private final List<OffsetRange> damage = new ArrayList<>();
   private final List<Integer> correctedPositions = new ArrayList<>();
   private Optional<UnreadableException> unreadable = Optional.empty();
@@ -65,6 +67,12 @@ public final class TailScan {
     this.file = file;
     this.bounds = bounds;
     this.indexIntervalBytes = indexIntervalBytes;
+  }
+
+  /** The scan ends at a damaged batch at one of these offsets, because a good copy exists. */
+  public TailScan replacing(LongPredicate offsets) {
+    hasCopy = offsets;
+    return this;
   }
 
   /** The batches that stay in the segment although their records are damaged. */
@@ -110,7 +118,7 @@ public final class TailScan {
           if (flippedBit.isPresent()) {
             break;
           }
-        } else if (flips.isInRecords()) {
+        } else if (!hasCopy.test(indexer.endOffset()) && flips.isInRecords()) {
           damage.add(new OffsetRange(batch.baseOffset(), batch.nextOffset()));
         } else {
           break;

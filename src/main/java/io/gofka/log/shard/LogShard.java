@@ -15,8 +15,10 @@ import io.gofka.log.shard.append.LeaderSteps;
 import io.gofka.log.shard.append.RecordDeletion;
 import io.gofka.log.shard.append.ShardAppends;
 import io.gofka.log.shard.append.ShardDoubts;
+import io.gofka.log.shard.append.ShardJournals;
 import io.gofka.log.shard.append.ShardMarkers;
 import io.gofka.log.shard.append.ShardMirrors;
+import io.gofka.log.shard.append.ShardSyncs;
 import io.gofka.log.shard.append.ShardWrites;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.ShardCleaning;
@@ -89,6 +91,8 @@ public final class LogShard {
   private final ShardTier tier;
   private final ShardReads reads;
   private final ShardLeading leading;
+  private final ShardJournals journals;
+  private final ShardSyncs syncs;
   private final ShardWrites writes;
   private final ShardDoubts doubts;
   private final ShardAppends appends;
@@ -116,6 +120,7 @@ public final class LogShard {
   private final ShardTidying tidying;
   private final ShardMemory memory;
   private final ShardRetries retries;
+  private final Supplier<ShardMeasurement> measurements;
   private boolean allDurable;
 
   /**
@@ -172,15 +177,38 @@ public final class LogShard {
             replicas.followersServeReads());
 
     var pace = new DiskPace(resources.hasDisk());
-    writes = new ShardWrites(loop, work, failures, pace, resources.writeBack(), this::afterWrite);
+    journals =
+        new ShardJournals(
+            table,
+            loop,
+            work,
+            failures,
+            pace,
+            resources.journals(),
+            opened.size() + offline.size() > 1,
+            uniqueIds,
+            this::onJournaled);
+    syncs =
+        new ShardSyncs(
+            table.shard(),
+            loop,
+            work,
+            failures,
+            pace,
+            leading,
+            journals,
+            this::onDurable,
+            this::afterWrite);
+    writes =
+        new ShardWrites(loop, work, failures, pace, syncs, resources.writeBack(), this::afterWrite);
     doubts = new ShardDoubts(table);
-    appends = new ShardAppends(table, loop, work, failures, limits, leading, writes, doubts);
+    appends = new ShardAppends(table, loop, work, failures, limits, leading, writes, syncs, doubts);
     markers = new ShardMarkers(appends, loop, limits.heapBytes());
     LeaderSteps.Factory leaderSteps =
         (id, epoch, timeoutMs, failed) ->
             new LeaderSteps(
                 table, loop, work, failures, tier, appends, id, epoch, timeoutMs, failed);
-    deletion = new RecordDeletion(table, loop, work, leading, leaderSteps);
+    deletion = new RecordDeletion(table, loop, work, failures, leading, leaderSteps);
     mirrors = new ShardMirrors(loop, work, appends, leaderSteps, deletion);
     holds = new SegmentHolds(table, loop, work, failures, leading, this::isMoving);
     cleanings =
@@ -204,7 +232,7 @@ public final class LogShard {
     expiry = new SetAsideExpiry(table, loop, work, uniqueIds, directories, folders);
     setAside =
         new ShardSetAside(table, loop, work, uniqueIds, folders, expiry, new SetAsideListener());
-    removed = new RemovedReplicas(table, loop, tier, directories, folders, setAside);
+    removed = new RemovedReplicas(table, loop, work, tier, directories, folders, setAside);
     LogMove.Factory logMoves =
         (owner, partition, target) ->
             new LogMove(
@@ -235,6 +263,7 @@ public final class LogShard {
             work,
             failures,
             directories,
+            journals,
             watermarks,
             unopened,
             reports,
@@ -243,7 +272,8 @@ public final class LogShard {
             replicas);
     truncations =
         new LogTruncations(
-            table, loop, work, failures, uniqueIds, appends, holds, folders, setAside, moves);
+            table, loop, work, failures, uniqueIds, appends, syncs, holds, folders, setAside,
+            moves);
     var adoptions =
         new ShardAdoptions(
             table, loop, work, tier, leading, appends, truncations, this::updateRole);
@@ -261,8 +291,7 @@ public final class LogShard {
             truncations,
             adoptions);
     replication =
-        new ShardReplication(
-            table, loop, work, failures, leading, setAside, adoptions, following, replicas);
+        new ShardReplication(table, loop, syncs, leading, setAside, adoptions, following, replicas);
 
     queries = new ShardQueries(table, work, failures, tier, directories, moves);
     announcements = new DirectoryAnnouncements(table, loop, directories, reports, runFiles);
@@ -274,6 +303,7 @@ public final class LogShard {
             failures,
             limits,
             appends,
+            journals,
             directories,
             folders,
             moves,
@@ -300,6 +330,10 @@ public final class LogShard {
             opening,
             tidying,
             announcements);
+    measurements =
+        () ->
+            new ShardMeasurement(
+                table, loop, leading, writes, directories, replication, pace, resources.journals());
   }
 
   // ---- for the verticle and for tests
@@ -393,8 +427,7 @@ public final class LogShard {
   }
 
   public void measure(MeasureLogs request, Consumer<LogMeasures> reply) {
-    new ShardMeasurement(table, loop, leading, writes, directories, replication)
-        .start(request, reply);
+    measurements.get().start(request, reply);
   }
 
   /** Regular maintenance of all logs. */
@@ -427,6 +460,7 @@ public final class LogShard {
                   announcements.announce();
                   expiry.start();
                   newFolders.start();
+                  journals.start();
                   started.run();
                 },
                 failure),
@@ -462,7 +496,11 @@ public final class LogShard {
           allDurable = table.partitions().stream().allMatch(each -> each.state().isWhole());
           table.partitions().forEach(work::abandon);
           table.partitions().forEach(each -> each.openLog().ifPresent(PartitionLog::closeFiles));
-          runFiles.close(stopped);
+          runFiles.close(
+              () -> {
+                journals.close();
+                work.whenIdle(stopped);
+              });
         });
   }
 
@@ -570,7 +608,9 @@ public final class LogShard {
   private void updateConfig(ShardPartition partition) {
     LogConfig before = partition.config();
     partition.updateConfig(runFiles.permitted(partition, table.configOf(partition.id().topic())));
-    if (partition.config().fsync() != before.fsync() || !partition.hasSingleReplica()) {
+    if (partition.config().syncsEachRecord() != before.syncsEachRecord()
+        || partition.config().flushMessages() != before.flushMessages()
+        || !partition.hasSingleReplica()) {
       replication.update(partition); // Durability or min.insync.replicas may have changed.
     }
   }
@@ -620,6 +660,14 @@ public final class LogShard {
 
   private void afterWrite(ShardPartition partition) {
     appends.proceed(partition);
+  }
+
+  private void onJournaled(ShardPartition partition) {
+    syncs.update(partition);
+  }
+
+  private void onDurable(ShardPartition partition) {
+    replication.onLogChanged(partition);
   }
 
   private boolean isMoving(ShardPartition partition) {

@@ -14,6 +14,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.FileWriteBack;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.journal.Journal;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.FileLogFolders;
 import io.gofka.log.message.LogAddresses;
@@ -188,7 +189,10 @@ public final class LogShardVerticle extends ImageVerticle {
   }
 
   /** The log directories that could be read, and why the others could not. */
-  private record Found(List<LogDirectory> directories, SortedMap<String, String> offline) {}
+  private record Found(
+      List<LogDirectory> directories,
+      SortedMap<String, String> offline,
+      SortedMap<String, Journal> journals) {}
 
   private Future<Found> findDirectories() {
     Promise<Found> found = Promise.promise();
@@ -199,13 +203,19 @@ public final class LogShardVerticle extends ImageVerticle {
   private Found readDirectories() throws IOException {
     List<LogDirectory> found = new ArrayList<>();
     SortedMap<String, String> offline = new TreeMap<>(directories.offline());
+    SortedMap<String, Journal> journals = new TreeMap<>();
     for (String directory : directories.usable()) {
       try {
-        found.add(
+        Disk disk = disk(directory);
+        LogDirectory opened =
             LogDirectory.open(
-                disk(directory),
+                disk,
                 (topic, partition) -> shards.of(topic, partition) == shard,
-                directories.usable().size() > 1));
+                directories.usable().size() > 1);
+        if (directories.disks().mayBeSlow()) {
+          journals.put(opened.name(), directories.journals().open(disk, shards.count(), clock));
+        }
+        found.add(opened);
       } catch (IOException failure) {
         LOG.error("Log directory {} can't be used until the next start", directory, failure);
         offline.put(directory, failure.toString());
@@ -214,7 +224,7 @@ public final class LogShardVerticle extends ImageVerticle {
     if (found.isEmpty()) {
       throw new IOException("no log directory can be read: " + offline);
     }
-    return new Found(found, offline);
+    return new Found(found, offline, journals);
   }
 
   private Disk disk(String directory) throws IOException {
@@ -245,7 +255,7 @@ public final class LogShardVerticle extends ImageVerticle {
                 config.get(REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS),
                 config.isRackAware()),
             loop,
-            resources());
+            resources(found));
     core.directories().cordon(config.get(CORDONED_LOG_DIRS));
     Promise<Void> recovered = Promise.promise();
     core.start(
@@ -439,7 +449,7 @@ public final class LogShardVerticle extends ImageVerticle {
     return handlers.serve(address.at(shard), served);
   }
 
-  private ShardResources resources() {
+  private ShardResources resources(Found found) {
     // A fault on purpose makes memory as slow as a disk.
     boolean hasDisk = directories.disks().mayBeSlow() || directories.faults().isPresent();
     List<Path> usable = directories.usable().stream().map(Path::of).toList();
@@ -453,7 +463,8 @@ public final class LogShardVerticle extends ImageVerticle {
         uniqueIds,
         throttles,
         bucket.isEmpty() ? Optional.empty() : Optional.of(uploader(bucket.get())),
-        directories.disks()::bootId);
+        directories.disks()::bootId,
+        found.journals());
   }
 
   private Uploader uploader(LazyBucket target) {

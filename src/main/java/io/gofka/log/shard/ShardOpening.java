@@ -4,9 +4,13 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.journal.JournalChain;
+import io.gofka.log.journal.JournalContent;
 import io.gofka.log.partition.DamagedPlace;
 import io.gofka.log.partition.DamagedPlaceException;
+import io.gofka.log.partition.JournalReplay;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogPast;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
@@ -18,6 +22,7 @@ import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.report.LastRun;
 import io.gofka.log.report.RunFile;
 import io.gofka.log.shard.append.ShardAppends;
+import io.gofka.log.shard.append.ShardJournals;
 import io.gofka.log.shard.directory.ShardDirectories;
 import io.gofka.log.shard.directory.ShardDirectories.Place;
 import io.gofka.log.shard.directory.ShardFolders;
@@ -63,6 +68,7 @@ final class ShardOpening {
   private final ShardFailures failures;
   private final ShardLimits limits;
   private final ShardAppends appends;
+  private final ShardJournals journals;
   private final ShardDirectories directories;
   private final ShardFolders folders;
   private final ShardMoves moves;
@@ -83,6 +89,7 @@ final class ShardOpening {
       ShardFailures failures,
       ShardLimits limits,
       ShardAppends appends,
+      ShardJournals journals,
       ShardDirectories directories,
       ShardFolders folders,
       ShardMoves moves,
@@ -98,6 +105,7 @@ final class ShardOpening {
     this.failures = failures;
     this.limits = limits;
     this.appends = appends;
+    this.journals = journals;
     this.directories = directories;
     this.folders = folders;
     this.moves = moves;
@@ -155,7 +163,14 @@ final class ShardOpening {
       if (own.isEmpty() && !directories.isComplete()) {
         missing.add(partition);
       } else if (own.isEmpty() && others.isEmpty()) {
-        create(partition);
+        withChainFromStart(partition)
+            .ifPresentOrElse(
+                directory -> {
+                  folders.take(partition);
+                  place(partition, directory);
+                  toOpen.add(new ToOpen(partition, false, table.isRegistered()));
+                },
+                () -> create(partition));
       } else {
         // A folder of another topic is set aside before the new log is created in its place.
         List<Place> places = own.isEmpty() ? List.of(others.remove(0)) : own;
@@ -189,6 +204,7 @@ final class ShardOpening {
         () -> {
           // Before anything else: a shard that has finished opening its logs overwrites its file.
           Map<TopicPartition, Long> watermarks = ShardWatermarks.read(directories.all());
+          strays.forEach(this::replay);
           folders.setAside(strays);
           folders.dropSuperseded(superseded, directories.all());
           return new Start(openAll(toOpen), watermarks);
@@ -208,6 +224,19 @@ final class ShardOpening {
           started.run();
         },
         failure);
+  }
+
+  /** The directory whose journal has the whole log of a partition that has lost its folder. */
+  private Optional<LogDirectory> withChainFromStart(ShardPartition partition) {
+    return directories.all().stream()
+        .filter(
+            directory ->
+                journals
+                    .found(directory)
+                    .chain(partition.id())
+                    .filter(chain -> chain.hasBatches() && chain.unbrokenFrom() == 0)
+                    .isPresent())
+        .findFirst();
   }
 
   /**
@@ -244,13 +273,55 @@ final class ShardOpening {
       ShardPartition partition = next.partition();
       try {
         outcomes.add(
-            new Opened(partition, Optional.of(openOverDamage(next, memory)), Optional.empty()));
+            new Opened(partition, Optional.of(openAndReplay(next, memory)), Optional.empty()));
       } catch (IOException | RuntimeException failure) {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
     }
     ShardMemory.warnOfForgotten(table.shard(), memory.takeForgottenEarly());
+    directories.all().forEach(directory -> sync(directory, outcomes));
     return outcomes;
+  }
+
+  private PartitionLog openAndReplay(ToOpen next, ProducerMemory memory) throws IOException {
+    PartitionLog log = openOverDamage(next, memory);
+    Optional<JournalChain> chain = chainOf(next.partition());
+    if (chain.isPresent()) {
+      try {
+        JournalReplay.run(log, chain.get(), loop.timestampMs(), loop.nowMs());
+      } finally {
+        log.closeFiles(); // They don't count towards the limit of open files yet.
+      }
+    }
+    return log;
+  }
+
+  private Optional<JournalChain> chainOf(ShardPartition partition) {
+    return journals.found(partition.directory()).chain(partition.id());
+  }
+
+  /** A killed process may have written records that it has not synced. */
+  private void sync(LogDirectory directory, List<Opened> outcomes) {
+    List<PartitionLog> unsynced =
+        outcomes.stream()
+            .filter(each -> each.partition().isIn(directory))
+            .filter(
+                each ->
+                    each.partition().config().asksForSyncs()
+                        || chainOf(each.partition()).isPresent())
+            .flatMap(each -> each.log().stream())
+            .filter(log -> log.durability().syncedOffset() < log.logEndOffset())
+            .toList();
+    Map<PartitionLog, Exception> failed =
+        StartSyncs.run(directory.disk(), unsynced, resources.manyLogs());
+    failed.keySet().forEach(PartitionLog::closeFiles);
+    outcomes.replaceAll(
+        each ->
+            each.log()
+                .map(failed::get)
+                .map(
+                    failure -> new Opened(each.partition(), Optional.empty(), Optional.of(failure)))
+                .orElse(each));
   }
 
   private PartitionLog openOverDamage(ToOpen next, ProducerMemory memory) throws IOException {
@@ -319,7 +390,11 @@ final class ShardOpening {
           loop.timestampMs()); // The disk may have failed just after the old log was set aside.
     }
     if (PartitionMetadata.mayBeOfAnotherTopic(directory.disk(), folder, id)) {
-      folders.setAside(directory, folder);
+      if (restoredFrom(next) == 0 && PartitionMetadata.wasNeverSynced(directory.disk(), folder)) {
+        folders.markDeleted(directory, folder); // The journal has all acknowledged records.
+      } else {
+        folders.setAside(directory, folder);
+      }
       return partition.newLog(loop.timestampMs());
     }
     return recovery(next).openLog(partition.jitter(), memory);
@@ -335,8 +410,44 @@ final class ShardOpening {
                 id,
                 partition.config(),
                 loop.timestampMs())
-            .stoppingAtDamage(pastOf(next));
+            .stoppingAtDamage(pastOf(next))
+            .restoredFrom(
+                () -> restoredFrom(next),
+                chainOf(partition).map(JournalChain::endOffset).orElse(0L));
     return partition.hasSingleReplica() ? recovery.asOnlyReplica() : recovery;
+  }
+
+  /** See {@link LogRecovery#restoredFrom}. */
+  private long restoredFrom(ToOpen next) {
+    ShardPartition partition = next.partition();
+    if (!partition.config().syncsEachRecord() || partition.anyLog().isPresent()) {
+      return Long.MAX_VALUE;
+    }
+    JournalContent journal = journals.found(partition.directory());
+    // A log without an entry has acknowledged nothing since its synced offset was stored.
+    boolean mayBeTorn = journal.isWhole() && pastOf(next).mayHaveLostPower();
+    return journal.restoresFrom(partition.id()).orElse(mayBeTorn ? 0 : Long.MAX_VALUE);
+  }
+
+  /** On the worker thread. A folder that is set aside may be the last copy of its records. */
+  private void replay(Place stray) {
+    PartitionFolder folder = stray.folder();
+    JournalContent journal = journals.found(stray.directory());
+    Optional<TopicIdPartition> journaled =
+        folder
+            .topicId()
+            .filter(id -> !table.image().wasDeleted(id))
+            .map(id -> new TopicIdPartition(id, folder.topic(), folder.partition()))
+            .filter(id -> journal.chain(id).isPresent());
+    try {
+      if (journaled.isPresent()) {
+        JournalReplay.openAndSync(
+                stray.directory().disk(), journaled.get(), journal, loop.timestampMs())
+            .closeFiles();
+      }
+    } catch (IOException failure) {
+      LOG.warn("{} is set aside without the journal's records: {}", stray, failure.toString());
+    }
   }
 
   private LogPast pastOf(ToOpen next) {
@@ -380,6 +491,7 @@ final class ShardOpening {
 
   private void opened(ShardPartition partition, PartitionLog log) {
     partition.open(log);
+    journals.found(partition.directory()).forget(partition.id());
     waiting.forget(partition);
     if (log.isOnDisk()) {
       watermarks.restore(partition);
@@ -390,6 +502,7 @@ final class ShardOpening {
     runFiles.onOpened(partition);
     reports.update(partition);
     failures.onOpened(partition);
+    failures.onDiskTasksDone(partition);
     moves.proceed();
   }
 
@@ -435,6 +548,7 @@ final class ShardOpening {
   /** Gives a new log to a partition whose folder is gone. */
   void openEmpty(ShardPartition partition) {
     opened(partition, partition.newLog(loop.timestampMs()));
+    journals.onSynced(partition);
   }
 
   /** Tries again to open a partition, then calls {@code tried}. */

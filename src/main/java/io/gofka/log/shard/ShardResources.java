@@ -1,9 +1,11 @@
 package io.gofka.log.shard;
 
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.journal.Journal;
 import io.gofka.log.shard.work.TransferThrottles;
 import io.gofka.log.tier.Uploader;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
@@ -20,6 +22,7 @@ import java.util.function.Supplier;
  * @param throttles shared by all shards
  * @param uploads empty on a broker without a bucket
  * @param bootId see {@link io.gofka.platform.disk.Disks#bootId}
+ * @param journals shared by all shards, by the name of their log directory
  */
 public record ShardResources(
     long heapBytes,
@@ -30,4 +33,5 @@ public record ShardResources(
     Supplier<UUID> uniqueIds,
     TransferThrottles throttles,
     Optional<Uploader> uploads,
-    Supplier<Optional<String>> bootId) {}
+    Supplier<Optional<String>> bootId,
+    Map<String, Journal> journals) {}

@@ -77,13 +77,16 @@ public final class ShardTidying {
    */
   private void proveOldTails() {
     long oldMs = loop.nowMs() - MAX_UNPROVEN_MS;
-    if (oldMs < startedMs || table.isStopping()) {
+    if (table.isStopping()) {
       return;
     }
     List<ShardPartition> oldest =
         table.partitions().stream()
             .filter(each -> each.state() == LogState.SERVING && !each.appends().isWriting())
-            .filter(each -> each.log().unprovenSinceMs() <= oldMs)
+            .filter(
+                each ->
+                    each.log().lacksProof()
+                        || Math.max(startedMs, each.log().unprovenSinceMs()) <= oldMs)
             .sorted(Comparator.comparingLong(each -> each.log().unprovenSinceMs()))
             .limit(MAX_PROOFS_PER_ROUND)
             .toList();

@@ -23,8 +23,8 @@
  *   <li>A <em>listed</em> replica is in the ISR, the ELR or the last known ELR. It has received all
  *       committed records, but may have lost some since.
  *   <li>An <em>intact</em> replica is in the last known ELR, and its broker found no sign of a loss
- *       at its start. A kill leaves a replica intact; a power failure does so only with {@code
- *       fsync}.
+ *       at its start. A kill leaves a replica intact. So does a power failure, unless the topic has
+ *       {@code gofka.durability=os} or the journal is damaged.
  *   <li>A <em>branch</em> is the part of a log after the offset at which two logs first differ.
  *   <li>A <em>rival</em> has a branch that may be committed, and that the winner lacks.
  * </ul>

@@ -13,6 +13,8 @@ import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.internals.Contexts;
 import io.gofka.dashboard.login.LoginRule;
+import io.gofka.log.message.MeasureLogs;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.NodeValues;
@@ -25,6 +27,8 @@ import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.disk.Disks;
 import io.gofka.platform.disk.watch.DiskAddresses;
 import io.gofka.platform.disk.watch.DiskStates;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.SyncTrouble;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedCertificate;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
@@ -49,6 +53,9 @@ final class OwnDescription {
   private static final int MAX_TEXT_BYTES = 8 * 1024 * 1024;
 
   private static final long METRICS_TIMEOUT_MS = 10_000;
+
+  /** A stalled disk may block the log shards, and the description has to report that stall. */
+  private static final long SHARDS_TIMEOUT_MS = 1_000;
 
   private final Context context;
   private final Bus bus;
@@ -85,6 +92,7 @@ final class OwnDescription {
             ResourcesVerticle.RESOURCES_MEASURE, new ResourcesVerticle.MeasureResources())
         .compose(resources -> addVisualizers(addResources(node, resources)))
         .compose(done -> addDiskHealth(node))
+        .compose(done -> addSyncTrouble(node))
         .compose(done -> addDefaultPasswords(node, DefaultPasswords.of(logins)))
         .compose(done -> withDetails ? addDetails(node) : Future.succeededFuture())
         .map(done -> node.durationMs(clock.nowMs() - beganMs));
@@ -140,6 +148,22 @@ final class OwnDescription {
         .otherwise(DiskStates.NONE) // The files are in memory.
         .onSuccess(
             disks -> node.directories().forEach(it -> it.diskHealth(disks.of(it.path()).code())));
+  }
+
+  private Future<?> addSyncTrouble(DescribedNode node) {
+    var shards = new ScrapeShell(context, bus, http.metrics());
+    return Contexts.timeout(shards.measures(MeasureLogs.WITHOUT_PARTITIONS), SHARDS_TIMEOUT_MS)
+        .otherwise(List.of())
+        .map(SyncMeasures::byDirectory)
+        .onSuccess(all -> node.directories().forEach(it -> addSyncTrouble(it, all)));
+  }
+
+  private static void addSyncTrouble(DescribedDirectory directory, Map<String, SyncMeasures> all) {
+    SyncMeasures syncs = all.getOrDefault(directory.path(), SyncMeasures.NONE);
+    var trouble = new SyncTrouble(syncs.slowMeanMs(), syncs.wasJournalDamaged());
+    if (!trouble.equals(SyncTrouble.NONE)) {
+      directory.unknownTaggedFields(GofkaField.SYNC_TROUBLE.of(trouble));
+    }
   }
 
   private Future<?> addVisualizers(DescribedNode node) {

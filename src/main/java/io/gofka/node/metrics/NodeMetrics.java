@@ -3,15 +3,18 @@ package io.gofka.node.metrics;
 import io.gofka.broker.network.Latencies;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.log.disk.SyncWaits.Totals;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -41,6 +44,7 @@ final class NodeMetrics {
         "gofka_log_disk_stalls",
         "Log shards that write by worker threads because the disk is slow.");
     text.sample((double) shards.stream().filter(LogMeasures::diskStalls).count());
+    syncs(text, SyncMeasures.byDirectory(shards));
     replicas(
         text,
         shards.stream()
@@ -49,6 +53,31 @@ final class NodeMetrics {
     clients(text, loops);
     jvm(text, jvm);
     return text.toString();
+  }
+
+  private static void syncs(MetricsText text, Map<String, SyncMeasures> directories) {
+    text.counter(
+        "gofka_log_syncs_total",
+        "Syncs that appends have waited for, with the target journal or segment.");
+    byTarget(text, directories, totals -> (double) totals.count());
+    text.counter("gofka_log_sync_seconds_total", "Time spent waiting for these syncs.");
+    byTarget(text, directories, totals -> totals.durationMs() / 1e3);
+    text.counter(
+        "gofka_log_sync_bytes_total", "Bytes of record batches that have waited for these syncs.");
+    byTarget(text, directories, totals -> (double) totals.bytes());
+    text.gauge("gofka_log_journal_size_bytes", "Size of the journal's files in the directory.");
+    directories.forEach((path, all) -> text.sample("directory", path, (double) all.journalBytes()));
+  }
+
+  private static void byTarget(
+      MetricsText text, Map<String, SyncMeasures> directories, ToDoubleFunction<Totals> figure) {
+    directories.forEach(
+        (path, all) -> {
+          text.sample(
+              "directory", path, "target", "journal", figure.applyAsDouble(all.ofJournal()));
+          text.sample(
+              "directory", path, "target", "segment", figure.applyAsDouble(all.ofSegments()));
+        });
   }
 
   private static void replicas(MetricsText text, ReplicaMeasures replicas) {

@@ -204,7 +204,8 @@ public final class ScrapeShell {
         .otherwise("");
   }
 
-  Future<List<LogMeasures>> measures(MeasureLogs question) {
+  /** Asks all log shards. */
+  public Future<List<LogMeasures>> measures(MeasureLogs question) {
     return askShards(LogAddresses.LOG_MEASURE, question);
   }
 

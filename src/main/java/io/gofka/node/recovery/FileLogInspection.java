@@ -8,10 +8,11 @@ import io.gofka.common.TopicPartition;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.partition.LogConfig;
+import io.gofka.log.journal.JournalContent;
+import io.gofka.log.journal.JournalScan;
+import io.gofka.log.partition.JournalReplay;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
-import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentCheck;
@@ -19,9 +20,6 @@ import io.gofka.log.segment.Span;
 import io.gofka.log.shard.replication.WatermarkCheckpoint;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.recovery.Inspection.FirstBatch;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
-import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -47,16 +45,11 @@ record FileLogInspection(
     List<String> unusableFolders,
     List<FirstBatch> firstBatches,
     List<String> strayFolders) {
-  private static final LogConfig SYNCED =
-      LogConfig.of(
-          TopicConfig.of(
-              BrokerConfig.DEFAULTS, Map.of(TopicConfigs.GOFKA_DURABILITY.name(), "fsync")),
-          Long.MAX_VALUE);
-
   /** A log's last upload usually ends in one of its last leader epochs. */
   private static final int MAX_COMPARED_EPOCHS = 16;
 
-  private record Place(Disk disk, PartitionFolder folder, long highWatermark) {}
+  private record Place(
+      Disk disk, JournalContent journal, PartitionFolder folder, long highWatermark) {}
 
   /**
    * Blocks on the disks.
@@ -67,6 +60,7 @@ record FileLogInspection(
     SortedMap<String, Place> places = new TreeMap<>();
     SortedSet<String> unusable = new TreeSet<>();
     for (Disk disk : directories) {
+      JournalContent journal = JournalScan.read(disk);
       Map<TopicPartition, Long> watermarks = WatermarkCheckpoint.readAll(disk);
       for (PartitionFolder folder : LogDirectory.open(disk, (topic, index) -> true).folders()) {
         if (folder.topicId().isEmpty()) {
@@ -78,7 +72,7 @@ record FileLogInspection(
         // An interrupted move between directories leaves two folders.
         places.merge(
             folder.name() + " " + folder.topicId().get(),
-            new Place(disk, folder, watermark),
+            new Place(disk, journal, folder, watermark),
             (one, other) -> one.folder().moves() >= other.folder().moves() ? one : other);
       }
     }
@@ -117,10 +111,8 @@ record FileLogInspection(
         new TopicIdPartition(folder.topicId().orElseThrow(), folder.topic(), folder.partition());
     String idFile = LogFiles.in(folder.name(), LogFiles.PARTITION_METADATA);
     PartitionLog log =
-        LogRecovery.open(place.disk(), folder.name(), partition, SYNCED, timestampMs, 0);
-    try (DiskFile file = place.disk().open(idFile)) {
-      file.sync();
-      place.disk().syncFolder(folder.name());
+        JournalReplay.openAndSync(place.disk(), partition, place.journal(), timestampMs);
+    try {
       long start = log.logStartOffset();
       long end = log.comparableEndOffset(place.highWatermark());
       List<OffsetAndEpoch> epochs =

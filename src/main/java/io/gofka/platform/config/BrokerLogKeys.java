@@ -99,7 +99,7 @@ public final class BrokerLogKeys {
 
   public static final ConfigKey<Durability> GOFKA_DURABILITY =
       SEGMENT_KEYS.add(
-          ofText("gofka.durability", "os", oneOf("os", "fsync"))
+          ofText("gofka.durability", "fsync", oneOf("os", "fsync"))
               .as(text -> Durability.valueOf(text.toUpperCase(Locale.ROOT)))
               .clusterWide(),
           "Default of the topic setting gofka.durability; also for committed offsets. Not a"

@@ -78,24 +78,24 @@ public final class TopicConfigs {
   public static final ConfigKey<Long> FLUSH_MESSAGES =
       TOPIC_KEYS.add(
           inheriting("flush.messages", BrokerLogKeys.LOG_FLUSH_INTERVAL_MESSAGES),
-          "Number of records after which the log is synced to disk (fsync). By default the"
-              + " operating system decides when to write.");
+          "With gofka.durability=os, the number of records after which the log is synced to disk"
+              + " (fsync). By default the operating system decides when to write.");
 
   public static final ConfigKey<Long> FLUSH_MS =
       TOPIC_KEYS.add(
           ofLong("flush.ms", Long.MAX_VALUE, atLeast(0))
               .from(BrokerLogKeys.LOG_FLUSH_INTERVAL_MS)
               .from(BrokerLogKeys.LOG_FLUSH_SCHEDULER_INTERVAL_MS),
-          "Time after which appended records are synced to disk (fsync). By default the"
-              + " operating system decides when to write.");
+          "With gofka.durability=os, the time after which appended records are synced to disk"
+              + " (fsync). By default the operating system decides when to write.");
 
   public static final ConfigKey<Durability> GOFKA_DURABILITY =
       TOPIC_KEYS.add(
           inheriting("gofka.durability", BrokerLogKeys.GOFKA_DURABILITY),
-          "What an acknowledgement guarantees. os: the operating system has the records, so"
-              + " they survive a crash of the broker process. fsync: the records are on disk,"
-              + " so they survive a power failure. Appends that arrive at the same time share"
-              + " one fsync. Not a setting of Apache Kafka.");
+          "What an acknowledgement guarantees. fsync: the records are on disk, so they survive a"
+              + " power failure. The partitions of a log directory share their syncs. os: the"
+              + " operating system has the records, so they survive only a crash of the broker"
+              + " process. Not a setting of Apache Kafka.");
 
   public static final ConfigKey<Long> FILE_DELETE_DELAY_MS =
       TOPIC_KEYS.add(

@@ -38,6 +38,13 @@ public interface DiskFile extends Closeable {
    */
   void sync() throws IOException;
 
+  /**
+   * For a file that is mostly overwritten: from now on, {@link #sync} leaves out the time of the
+   * last write. So it needs no commit of the file system, and doesn't count for {@link
+   * Disk#isSyncing}.
+   */
+  default void syncOnlyData() {}
+
   /** The data that was not durable when a sync failed has been written again. */
   default void trustSyncsAgain() {}
 

@@ -97,7 +97,7 @@ public final class FileBreakableDisk extends ForwardingDisk {
   }
 
   private void requireRoom(ReserveUse use) throws IOException {
-    if (use == ReserveUse.NONE && faults.state().full()) {
+    if (use.inForce() == ReserveUse.NONE && faults.state().full()) {
       throw full();
     }
   }
@@ -124,7 +124,7 @@ public final class FileBreakableDisk extends ForwardingDisk {
 
     private void beforeWrite(long end) throws IOException {
       delay();
-      if (use == ReserveUse.NONE && faults.state().full() && end > file.size()) {
+      if (use.inForce() == ReserveUse.NONE && faults.state().full() && end > file.size()) {
         throw full();
       }
     }

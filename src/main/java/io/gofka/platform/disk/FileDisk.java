@@ -471,7 +471,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void requireRoom(String file) throws IOException {
-    requireRoom(reserveUse.apply(file));
+    requireRoom(reserveUse.apply(file).inForce());
   }
 
   void requireRoom(ReserveUse use) throws IOException {

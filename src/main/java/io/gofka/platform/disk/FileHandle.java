@@ -34,6 +34,7 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
   // needs no lock.
   private long channelPosition = UNKNOWN;
   private boolean syncFailed;
+  private boolean syncsOnlyData;
   private final FileCalls writes;
   // Without a lock: a sync needs only an estimate of its work.
   private long writtenBytes;
@@ -69,15 +70,14 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
 
   /** Only a file that grows needs space. */
   private void write(long position, long length, FileReserve.Work<Long> write) throws IOException {
-    if (reserveUse != ReserveUse.ALL
-        && disk.reserve().isUsed()
-        && position + length > channel.size()) {
-      disk.requireRoom(reserveUse);
+    ReserveUse use = reserveUse.inForce();
+    if (use != ReserveUse.ALL && disk.reserve().isUsed() && position + length > channel.size()) {
+      disk.requireRoom(use);
     }
     writtenBytes += length;
     writes.begin();
     try {
-      if (reserveUse == ReserveUse.NONE) {
+      if (use == ReserveUse.NONE) {
         write.run();
       } else {
         disk.reserve().withRoom(write);
@@ -180,11 +180,28 @@ final class FileHandle extends AbstractReferenceCounted implements DiskFile {
     }
     try {
       FileChannel written = writable;
-      disk.force(written == null ? channel : written, path, takeUnsyncedBytes());
+      FileChannel synced = written == null ? channel : written;
+      if (syncsOnlyData) {
+        forceData(synced);
+      } else {
+        disk.force(synced, path, takeUnsyncedBytes());
+      }
     } catch (IOException failure) {
       syncFailed = true;
       throw failure;
     }
+  }
+
+  private void forceData(FileChannel synced) throws IOException {
+    try (FileCalls sync = FileCalls.ofSync(path, takeUnsyncedBytes())) {
+      sync.begin();
+      synced.force(false);
+    }
+  }
+
+  @Override
+  public synchronized void syncOnlyData() {
+    syncsOnlyData = true;
   }
 
   /** The first sync also covers what was written before the file was opened. */

@@ -42,6 +42,11 @@ public abstract class ForwardingFile implements DiskFile {
   }
 
   @Override
+  public void syncOnlyData() {
+    file.syncOnlyData();
+  }
+
+  @Override
   public void trustSyncsAgain() {
     file.trustSyncsAgain();
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.Chances;
+import io.gofka.log.OsDurability;
 import io.gofka.log.RandomHistory;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
@@ -13,8 +14,6 @@ import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.partition.Cleanings.Round;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
@@ -89,7 +88,7 @@ public final class CompactionHistory extends RandomHistory {
     settings.put("internal.segment.bytes", Integer.toString(700 + random.nextInt(4000)));
     settings.put("index.interval.bytes", Integer.toString(random.nextInt(400)));
     settings.put("delete.retention.ms", Long.toString(deleteRetentionMs));
-    config = LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), Long.MAX_VALUE);
+    config = OsDurability.log(settings);
     keys = 1 + random.nextInt(40);
     limits =
         random.nextInt(3) == 0

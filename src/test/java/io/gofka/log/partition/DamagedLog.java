@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.segment.IndexFile.Indexed;
@@ -14,8 +15,6 @@ import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.Span;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -59,15 +58,12 @@ final class DamagedLog {
     this.partition = new TopicIdPartition(new UUID(7, seed), "topic", 0);
     this.random = new Random(seed);
     this.config =
-        LogConfig.of(
-            TopicConfig.of(
-                BrokerConfig.DEFAULTS,
-                Map.of(
-                    "internal.segment.bytes",
-                    Integer.toString(segmentBytes),
-                    "index.interval.bytes",
-                    "500")),
-            Long.MAX_VALUE);
+        OsDurability.log(
+            Map.of(
+                "internal.segment.bytes",
+                Integer.toString(segmentBytes),
+                "index.interval.bytes",
+                "500"));
     this.log = PartitionLog.create(disk, FOLDER, partition, config, NOW, 0);
     log.becomeLeader(epoch);
   }
@@ -108,6 +104,11 @@ final class DamagedLog {
     flush.done();
     runDiskTasks();
     syncedOffset = log.flushedOffset();
+  }
+
+  void moveRecoveryPoint() throws IOException {
+    log.proveUpToNow();
+    runDiskTasks();
   }
 
   private void runDiskTasks() throws IOException {

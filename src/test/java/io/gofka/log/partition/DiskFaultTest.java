@@ -53,8 +53,8 @@ public class DiskFaultTest {
         log.deleteBefore(3);
       }
     }
-    log.flush();
-    log.append(200); // Now the recovery point moves to where the flush was.
+    log.moveRecoveryPoint();
+    log.append(200);
     log.append(200);
     stages.add(log.image());
     synced.add(log.syncedOffset());
@@ -145,7 +145,7 @@ public class DiskFaultTest {
     for (int i = 0; i < 24; i++) {
       log.append(900);
     }
-    log.flush();
+    log.moveRecoveryPoint();
     while (log.image().get(segment(0)).length < TAIL_BYTES + 8_000) {
       log.append(900);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
@@ -50,7 +51,7 @@ class FailedSyncTest {
             return new FailingFile(super.open(file));
           }
         };
-    log = PartitionLog.create(disk, FOLDER, LogProcess.PARTITION, LogConfig.DEFAULT, NOW, 0);
+    log = PartitionLog.create(disk, FOLDER, LogProcess.PARTITION, OsDurability.LOG, NOW, 0);
     log.becomeLeader(0);
     LogAppend append = begin();
     append.write();
@@ -66,7 +67,8 @@ class FailedSyncTest {
 
     assertThrows(SyncFailedException.class, log.flush()::run);
     LogAppend append = begin();
-    assertThrows(SyncFailedException.class, log.durability().writeAndSync(append)::run);
+    append.write();
+    assertThrows(SyncFailedException.class, log.flush()::run);
     assertEquals(0, log.durability().storedSyncedOffset());
 
     log.durability().removeFailedAppend(append).run();
@@ -120,7 +122,7 @@ class FailedSyncTest {
     failNextSync(() -> {});
     assertThrows(IOException.class, () -> log.truncateTo(1, NOW));
 
-    LogRecovery.open(faulty, FOLDER, LogProcess.PARTITION, LogConfig.DEFAULT, NOW, 0).flush().run();
+    LogRecovery.open(faulty, FOLDER, LogProcess.PARTITION, OsDurability.LOG, NOW, 0).flush().run();
     assertRecordsAreDurable();
   }
 

@@ -8,9 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.disk.DiskTask;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.FileDisk;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -54,7 +53,7 @@ class FileLogTest {
   }
 
   private static LogConfig config(Map<String, String> settings) {
-    return LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), Long.MAX_VALUE);
+    return OsDurability.log(settings);
   }
 
   private PartitionLog create(LogConfig config) {
@@ -62,7 +61,7 @@ class FileLogTest {
   }
 
   private PartitionLog reopen() throws IOException {
-    return LogRecovery.open(disk, "topic-0", partition, LogConfig.DEFAULT, NOW, 0);
+    return LogRecovery.open(disk, "topic-0", partition, OsDurability.LOG, NOW, 0);
   }
 
   private static void append(PartitionLog log, ByteBuf records) throws IOException {
@@ -87,7 +86,7 @@ class FileLogTest {
   }
 
   private void writeInEveryCodec() throws IOException {
-    PartitionLog log = create(LogConfig.DEFAULT);
+    PartitionLog log = create(OsDurability.LOG);
     for (Codec codec : Codec.values()) {
       append(log, Batches.compressed(codec, NOW, codec + "-a", codec + "-b"));
     }
@@ -128,7 +127,7 @@ class FileLogTest {
   }
 
   private void writeTransactions() throws IOException {
-    PartitionLog log = create(LogConfig.DEFAULT);
+    PartitionLog log = create(OsDurability.LOG);
     append(log, Batches.transactional(7, 0, 0, NOW, "committed"));
     append(log, Batches.transactional(8, 4, 0, NOW, "aborted-1", "aborted-2"));
     append(log, Batches.marker(EndTxnMarker.Type.COMMIT, 7, 1, 5, NOW));
@@ -191,7 +190,7 @@ class FileLogTest {
 
   @Test
   void tailTornAtAnyByteCostsTheLastBatchOnly() throws IOException {
-    PartitionLog log = create(LogConfig.DEFAULT);
+    PartitionLog log = create(OsDurability.LOG);
     append(log, Batches.plain(NOW, "a", "b"));
     append(log, Batches.produced(5, 0, 0, NOW, "c"));
     long whole = log.sizeBytes();
@@ -210,7 +209,7 @@ class FileLogTest {
 
   @Test
   void batchWithAFlippedBitEndsTheLogAfterACrash() throws IOException {
-    PartitionLog log = create(LogConfig.DEFAULT);
+    PartitionLog log = create(OsDurability.LOG);
     append(log, Batches.plain(NOW, "a"));
     long whole = log.sizeBytes();
     append(log, Batches.plain(NOW, "b"));
@@ -240,7 +239,7 @@ class FileLogTest {
 
   @Test
   void repeatedBatchIsKnownAfterACrash() throws IOException {
-    PartitionLog log = create(LogConfig.DEFAULT);
+    PartitionLog log = create(OsDurability.LOG);
     append(log, Batches.plain(NOW, "a"));
     append(log, Batches.produced(5, 0, 0, NOW, "b"));
     log.closeFiles();

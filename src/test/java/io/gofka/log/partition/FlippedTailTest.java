@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.OffsetRange;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.BatchScanner;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -33,14 +32,11 @@ class FlippedTailTest {
   private static final String FOLDER = "t-0";
   private static final String SEGMENT = LogFiles.segment(FOLDER, 0);
   private static final int EPOCH = 5;
-  private static final LogConfig FSYNC =
-      LogConfig.of(
-          TopicConfig.of(BrokerConfig.DEFAULTS, Map.of("gofka.durability", "fsync")),
-          Long.MAX_VALUE);
+  private static final LogConfig FSYNC = OsDurability.log(Map.of("gofka.durability", "fsync"));
 
   private final MemoryDisk disk = new MemoryDisk();
   private final List<Integer> positions = new ArrayList<>(List.of(0));
-  private LogConfig config = LogConfig.DEFAULT;
+  private LogConfig config = OsDurability.LOG;
 
   private static ByteBuf plain() {
     return Batches.plain(0, "value");

@@ -2,9 +2,8 @@ package io.gofka.log.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.log.OsDurability;
 import io.gofka.log.RandomHistory;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
@@ -34,7 +33,7 @@ abstract class LogHistory extends RandomHistory {
   }
 
   private LogConfig config() {
-    return LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), producerExpirationMs);
+    return OsDurability.log(settings, producerExpirationMs);
   }
 
   /** The settings have changed. */

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.metadata.image.TierPointer;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -41,10 +40,7 @@ class LogRecoveryGapTest {
     ByteBuf batch = Batches.plain(NOW, "a");
     int bytes = 2 * batch.readableBytes();
     batch.release();
-    return LogConfig.of(
-        TopicConfig.of(
-            BrokerConfig.DEFAULTS, Map.of("internal.segment.bytes", Integer.toString(bytes))),
-        Long.MAX_VALUE);
+    return OsDurability.log(Map.of("internal.segment.bytes", Integer.toString(bytes)));
   }
 
   private void append(PartitionLog log) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.disk.LogFiles;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -15,7 +16,7 @@ class OlderEpochsTest {
   private static final long NOW = 1_700_000_000_000L;
   private static final String FILE = LogFiles.in("topic-0", LogFiles.LEADER_EPOCHS);
 
-  private final LogProcess process = new LogProcess(LogConfig.DEFAULT, NOW);
+  private final LogProcess process = new LogProcess(OsDurability.LOG, NOW);
 
   private void append(int leaderEpoch, String value) throws IOException {
     ByteBuf bytes = Batches.plain(NOW, value);
@@ -38,7 +39,7 @@ class OlderEpochsTest {
     prove();
     byte[] older = process.disk.content(FILE).clone();
     for (int i = 0; i < 3; i++) { // So much that recovery doesn't begin with the first of them.
-      append(2, "b".repeat(LogConfig.DEFAULT.indexIntervalBytes()));
+      append(2, "b".repeat(OsDurability.LOG.indexIntervalBytes()));
     }
     prove();
     append(2, "c");

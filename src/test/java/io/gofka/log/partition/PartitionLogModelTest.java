@@ -110,14 +110,12 @@ class PartitionLogModelTest {
       List<RecordBatch> view = Batches.view(bytes);
       LogAppend append = log().begin(view, bytes.readableBytes(), epoch, timestampMs);
       process.awaitDurability(append);
-      if (log().durability().mustSync(append.endOffset())) {
-        DiskTask sync = log().durability().writeAndSync(append);
+      append.write();
+      log().commit(append, timestampMs, step());
+      if (log().needsOwnSync()) {
+        DiskTask sync = log().flush();
         sync.run();
-        log().commit(append, timestampMs, step());
         sync.done();
-      } else {
-        append.write();
-        log().commit(append, timestampMs, step());
       }
       log().onCommitted(log().logEndOffset());
       batches.add(view.get(0));

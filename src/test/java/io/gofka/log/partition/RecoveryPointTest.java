@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
@@ -51,7 +52,7 @@ class RecoveryPointTest {
   void create() {
     log =
         new PartitionLog(
-            new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, 0, THRESHOLDS);
+            new FileDisk(directory), FOLDER, partition, OsDurability.LOG, NOW, 0, THRESHOLDS);
   }
 
   /** Appends a little more than that, in so long. */
@@ -146,7 +147,7 @@ class RecoveryPointTest {
     append(THRESHOLDS.intervalBytes(), 0, 1_000);
     log =
         new LogRecovery(
-                new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, THRESHOLDS)
+                new FileDisk(directory), FOLDER, partition, OsDurability.LOG, NOW, THRESHOLDS)
             .openLog(1_000, ProducerMemory.ofHeap(64 << 20));
     log.tidy(NOW, 0);
     assertTrue(hasDiskTasks());

@@ -4,20 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.TopicIdPartition;
-import io.gofka.log.Batches;
 import io.gofka.log.QuietRecovery;
-import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
-import io.gofka.log.shard.ShardFixture;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
-import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -98,34 +91,5 @@ class SyncedOffsetFileTest {
     assertTrue(image.containsKey(MARK));
     image.remove(MARK);
     assertFalse(isOffline(log, image));
-  }
-
-  @Test
-  void whatWasSyncedButFailedAllTheSameIsNotMissed() throws IOException {
-    TopicIdPartition partition = new TopicIdPartition(new UUID(1, 2), "topic", 0);
-    LogConfig config = ShardFixture.config(Map.of("gofka.durability", "fsync"));
-    PartitionLog log =
-        PartitionLog.create(disk, DamagedLog.FOLDER, partition, config, DamagedLog.NOW, 0);
-    log.becomeLeader(0);
-    LogAppend kept = writeAndSync(log);
-    log.commit(kept, DamagedLog.NOW, 0);
-    writeAndSync(log).close(); // Something else has failed meanwhile: it doesn't count.
-    for (DiskTask task : log.repair(false)) {
-      task.run();
-      task.done();
-    }
-    log.closeFiles();
-    disk.kill();
-    PartitionLog opened =
-        LogRecovery.open(disk, DamagedLog.FOLDER, partition, config, DamagedLog.NOW, 0);
-    assertEquals(kept.endOffset(), opened.logEndOffset());
-    opened.closeFiles();
-  }
-
-  private static LogAppend writeAndSync(PartitionLog log) throws IOException {
-    ByteBuf bytes = Batches.of(DamagedLog.NOW, "a", "b").build();
-    LogAppend append = log.begin(Batches.view(bytes), bytes.readableBytes(), 0, DamagedLog.NOW);
-    log.durability().writeAndSync(append).run();
-    return append;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
@@ -33,7 +34,7 @@ class TailRewriteTest {
   @Test
   void tailIsNotWrittenAgainAfterASyncHasMadeItDurable() throws IOException {
     for (int seed = 0; seed < 50; seed++) {
-      var process = new LogProcess(LogConfig.DEFAULT, NOW);
+      var process = new LogProcess(OsDurability.LOG, NOW);
       process.log.becomeLeader(0);
       append(process.log);
       process.kill();
@@ -53,7 +54,7 @@ class TailRewriteTest {
   @Test
   void waitingSyncDoesNotWriteTheTailAgainAfterARepair() throws IOException {
     for (int seed = 0; seed < 50; seed++) {
-      var process = new LogProcess(LogConfig.DEFAULT, NOW);
+      var process = new LogProcess(OsDurability.LOG, NOW);
       process.log.becomeLeader(0);
       append(process.log);
       process.kill();
@@ -77,7 +78,7 @@ class TailRewriteTest {
   @CsvSource({"true,0", "true,1", "false,0", "false,1"})
   void syncedRecordsAreNotWrittenAgainAfterAKill(boolean fsync, int unsynced) throws IOException {
     for (int seed = 0; seed < 300; seed++) {
-      var process = new LogProcess(fsync ? LogConfig.DEFAULT.withFsync() : LogConfig.DEFAULT, NOW);
+      var process = new LogProcess(fsync ? OsDurability.LOG.withFsync() : OsDurability.LOG, NOW);
       byte[] synced = appendAndSync(process);
       for (int i = 0; i < unsynced; i++) {
         append(process.log);
@@ -100,7 +101,7 @@ class TailRewriteTest {
   @Test
   void syncedRecordsAreNotWrittenAgainAfterAFailedSync() throws IOException {
     for (int seed = 0; seed < 300; seed++) {
-      var process = new LogProcess(LogConfig.DEFAULT, NOW);
+      var process = new LogProcess(OsDurability.LOG, NOW);
       byte[] synced = appendAndSync(process);
       append(process.log);
 
@@ -121,7 +122,7 @@ class TailRewriteTest {
   @Test
   void recordsThatAStartHasSyncedAreNotWrittenAgain() throws IOException {
     for (int seed = 0; seed < 300; seed++) {
-      var process = new LogProcess(LogConfig.DEFAULT.withFsync(), NOW);
+      var process = new LogProcess(OsDurability.LOG.withFsync(), NOW);
       process.log.becomeLeader(0);
       append(process.log);
       process.kill();
@@ -138,7 +139,7 @@ class TailRewriteTest {
   /** Each sector then has the same bytes, whether or not its write reaches the disk. */
   @Test
   void startWithoutTheSyncedOffsetNeverChangesAByteOfSyncedRecords() throws IOException {
-    var process = new LogProcess(LogConfig.DEFAULT.withFsync(), NOW);
+    var process = new LogProcess(OsDurability.LOG.withFsync(), NOW);
     byte[] synced = appendAndSync(process);
     process.kill();
     process.disk.delete(LogFiles.in("topic-0", LogFiles.SYNCED_OFFSET));

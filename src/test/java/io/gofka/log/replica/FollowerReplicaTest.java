@@ -14,7 +14,6 @@ import io.gofka.log.replica.FollowerReplica.Effect;
 import io.gofka.log.replica.FollowerReplica.HighWatermarkAdvanced;
 import io.gofka.log.replica.FollowerReplica.LogStartAdvanced;
 import io.gofka.log.replica.FollowerReplica.Send;
-import io.gofka.log.replica.FollowerReplica.Sync;
 import io.gofka.log.replica.FollowerReplica.TruncateFullyAndStartAt;
 import io.gofka.log.replica.FollowerReplica.TruncateTo;
 import io.gofka.log.replica.LeaderMessage.Diverged;
@@ -65,17 +64,9 @@ class FollowerReplicaTest {
   @Test
   void nothingIsAcknowledgedByFollowingThatIsNotDurable() {
     log.with(2, 4).withUnsynced(1);
-    assertEquals(List.of(new Sync()), follower.onStream(true, 0));
+    assertEquals(List.of(), follower.onStream(true, 0));
     log.synced();
-    assertEquals(List.of(follow(101, 4, 2)), follower.onSynced(1));
-  }
-
-  @Test
-  void logThatCannotBeSyncedIsTriedAgainLater() {
-    log.with(2, 4).withUnsynced(1);
-    follower.onStream(true, 0);
-    assertEquals(List.of(), follower.onSynced(10));
-    assertEquals(List.of(new Sync()), follower.onTick(follower.deadlineMs().orElseThrow()));
+    assertEquals(List.of(follow(101, 4, 2)), follower.onDurable(1));
   }
 
   // A restarted broker sees an old image first; its old leader must not make it cut anything.

@@ -30,7 +30,7 @@ class StartCheckTest {
   private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 1), "orders", 0);
   private static final RunFile.Name ONLY_SHARD = new RunFile.Name(0, new LogShards(1));
   private static final BrokerRun LAST_RUN = new BrokerRun(new UUID(2, 2), 20);
-  private static final Opened NO_FOLDER = new Opened(Optional.empty(), 0, -1, 0, false);
+  private static final Opened NO_FOLDER = new Opened(Optional.empty(), 0, -1, 0, false, true);
   private static final Replica CLOSED = new Replica(State.CLOSED, 100, 5);
 
   @TempDir Path folder;
@@ -45,6 +45,8 @@ class StartCheckTest {
     "CACHED, other, 99, DOUBTFUL",
     "SYNCED, other, 100, WHOLE",
     "SYNCED, other, 99, LOST",
+    "JOURNALED, other, 100, WHOLE",
+    "JOURNALED, other, 99, LOST",
     "CLOSED, other, 100, WHOLE",
     "CLOSED, same, 99, LOST",
     "FAILED, same, 100, DOUBTFUL"
@@ -58,12 +60,21 @@ class StartCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"JOURNALED, same, WHOLE", "JOURNALED, other, DOUBTFUL", "SYNCED, other, WHOLE"})
+  void logWithoutItsJournalIsWholeOnlyInThePageCache(State noted, String boot, Verdict expected)
+      throws IOException {
+    write(LAST_RUN, new Replica(noted, 100));
+    bootId = Optional.of(boot);
+    assertEquals(expected, judge(new Opened(Optional.of("logs"), 120, 5, 0, false, false)));
+  }
+
+  @ParameterizedTest
   @CsvSource({"CACHED, same, LOST", "CACHED, other, DOUBTFUL", "SYNCED, other, WHOLE"})
   void damageBehindTheNotedOffsetMayHaveCostUnsyncedRecords(
       State noted, String boot, Verdict expected) throws IOException {
     write(LAST_RUN, new Replica(noted, 100));
     bootId = Optional.of(boot);
-    assertEquals(expected, judge(new Opened(Optional.of("logs"), 120, 5, 0, true)));
+    assertEquals(expected, judge(new Opened(Optional.of("logs"), 120, 5, 0, true, true)));
   }
 
   @ParameterizedTest
@@ -72,7 +83,8 @@ class StartCheckTest {
       throws IOException {
     write(LAST_RUN, new Replica(State.CACHED, 100, 5));
     bootId = Optional.of("other");
-    assertEquals(expected, judge(new Opened(Optional.of("logs"), endOffset, lastEpoch, 0, false)));
+    assertEquals(
+        expected, judge(new Opened(Optional.of("logs"), endOffset, lastEpoch, 0, false, true)));
   }
 
   @Test
@@ -88,7 +100,7 @@ class StartCheckTest {
     assertEquals(Verdict.LOST, check().judge(ORDERS, NO_FOLDER, true));
     assertEquals(
         Verdict.LOST,
-        check().judge(ORDERS, new Opened(Optional.of("logs"), 120, 4, 0, false), true));
+        check().judge(ORDERS, new Opened(Optional.of("logs"), 120, 4, 0, false, true), true));
   }
 
   @Test
@@ -147,11 +159,11 @@ class StartCheckTest {
     assertEquals(Verdict.WHOLE, check().judge(ORDERS, log(50), true));
     assertEquals(
         Verdict.LOST,
-        check().judge(ORDERS, new Opened(Optional.of("logs"), 50, 5, 60, false), true));
+        check().judge(ORDERS, new Opened(Optional.of("logs"), 50, 5, 60, false, true), true));
   }
 
   private static Opened log(long endOffset) {
-    return new Opened(Optional.of("logs"), endOffset, 5, 0, false);
+    return new Opened(Optional.of("logs"), endOffset, 5, 0, false, true);
   }
 
   private Disk disk() {

@@ -27,6 +27,11 @@ public final class DivergingShards {
   public long freeBytes = Long.MAX_VALUE;
 
   public DivergingShards(Map<String, String> settings) throws IOException {
+    this(settings, ShardFixture.LARGE_JOURNAL);
+  }
+
+  public DivergingShards(Map<String, String> settings, int journalBytes) throws IOException {
+    cluster.withJournals(journalBytes);
     one.use(
         new ForwardingDisk(faults) {
           @Override

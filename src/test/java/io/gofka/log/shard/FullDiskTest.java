@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -13,11 +14,8 @@ import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
-import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogState;
 import io.gofka.metadata.image.TierPointer;
-import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -329,10 +327,7 @@ class FullDiskTest {
       throws IOException {
     long offset = expireAProducersBatchOnAFullDisk(tiered);
     long expirationMs = 86_400_000;
-    fixture
-        .log(partition)
-        .updateConfig(
-            LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, keeping(-1, -1)), expirationMs));
+    fixture.log(partition).updateConfig(OsDurability.log(keeping(-1, -1), expirationMs));
     host.elapse(expirationMs);
     tidy();
     pass(REMOVAL_DELAY_MS);

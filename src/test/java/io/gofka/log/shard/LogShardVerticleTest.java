@@ -271,15 +271,17 @@ class LogShardVerticleTest {
     await(vertx.undeploy(deployment));
     image = ClusterImage.EMPTY;
     startShard();
-    List<Path> left = besidesRunFiles();
+    List<Path> left = besidesRunAndJournalFiles();
     assertEquals(1, left.size());
     assertTrue(left.get(0).toString().endsWith("-stray"), left.toString());
     assertTrue(Files.exists(left.get(0).resolve("00000000000000000000.log")));
   }
 
-  private List<Path> besidesRunFiles() throws IOException {
+  private List<Path> besidesRunAndJournalFiles() throws IOException {
     try (var names = Files.list(directory)) {
-      return names.filter(name -> !name.getFileName().toString().startsWith("run.")).toList();
+      return names
+          .filter(name -> !name.getFileName().toString().matches("(run|journal)\\..*"))
+          .toList();
     }
   }
 
@@ -429,6 +431,6 @@ class LogShardVerticleTest {
     startShard();
     TopicIdPartition topic = create("topic", Map.of());
     assertEquals(0, await(read(topic, 0, 1, 0, Form.BUFFER)).logStartOffset());
-    assertEquals(List.of(), besidesRunFiles());
+    assertEquals(List.of(), besidesRunAndJournalFiles());
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.journal.Journal;
 import io.gofka.log.message.CopyBatches;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
@@ -29,6 +30,8 @@ import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
+import io.gofka.platform.disk.Disk;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -70,6 +74,7 @@ public class ManualShardHost implements Loop {
   private final Map<Address<?, ?>, Handler<?, ?>> handlers = new HashMap<>();
   private Optional<String> bootId = Optional.empty();
   private long nextId;
+  private Map<String, Journal> journals = Map.of();
   private int workerTasks;
   private boolean onWorker;
 
@@ -114,7 +119,22 @@ public class ManualShardHost implements Loop {
         () -> new UUID(0, nextId++),
         throttles,
         uploads,
-        () -> bootId);
+        () -> bootId,
+        journals);
+  }
+
+  /**
+   * Reads the journals for the next start. Their writes wait with the work that goes beside.
+   *
+   * @param maxFileBytes 0 for no journals
+   */
+  void openJournals(List<? extends Disk> disks, int maxFileBytes) throws IOException {
+    journals = new TreeMap<>();
+    for (Disk disk : disks) {
+      if (maxFileBytes > 0) {
+        journals.put(disk.description(), new Journal(disk, 1, heapBytes, maxFileBytes, this));
+      }
+    }
   }
 
   /** From the next start on. Without a boot id, each start must expect a power failure. */
@@ -208,7 +228,7 @@ public class ManualShardHost implements Loop {
     if (pool.equals(POOLS.ordered())) {
       return ordered;
     }
-    if (pool.equals(POOLS.writes())) {
+    if (pool.equals(POOLS.writes()) || pool.name().contains("-syncs-")) {
       return writes;
     }
     return pool.equals(ShardPools.cleaner(pool.threads())) ? cleaning : beside;

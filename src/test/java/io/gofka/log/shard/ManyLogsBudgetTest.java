@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.Interception;
 import io.gofka.log.QuietRecovery;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -137,6 +139,48 @@ class ManyLogsBudgetTest {
     calls.clear();
     stop();
     assertEquals(Map.of(), calls);
+  }
+
+  private void startWithFsync() throws IOException {
+    fixture.withJournals(ShardFixture.LARGE_JOURNAL);
+    fixture.change(topic, Map.of("gofka.durability", "fsync"));
+    fixture.start();
+  }
+
+  @Test
+  void stopOfJournaledLogsSharesItsSyncAndWritesNoIndex() throws IOException {
+    startWithFsync();
+    fill("value");
+    calls.clear();
+    stop();
+    assertEach("file.sync=1, file.write=1, openToWrite=1");
+    assertEquals(1, calls.get("syncTogether"));
+  }
+
+  @Test
+  void startAfterAKillSharesTheSyncOfJournaledLogs() throws IOException {
+    startWithFsync();
+    fill("value");
+    memory.kill();
+    calls.clear();
+    fixture.start();
+    assertEquals(1, calls.get("syncTogether"));
+    calls.keySet().retainAll(Set.of("file.sync", "syncFolder", "replace", "replaceEventually"));
+    assertEach("file.sync=1");
+  }
+
+  @Test
+  void roundOfTidyingGivesAtMost32SyncedLogsARecoveryPoint() {
+    fixture.change(topic, Map.of("gofka.durability", "fsync"));
+    fill("first");
+    fill("second");
+    assertEquals(List.of(), memory.files(LogFiles.INDEX));
+
+    for (int round = 1; round <= 2; round++) {
+      fixture.shard().tidy();
+      fixture.host().runAll();
+      assertEquals(32 * round, memory.files(LogFiles.INDEX).size());
+    }
   }
 
   @Test

@@ -123,6 +123,50 @@ class ManyLogsStopTest {
     }
   }
 
+  /** Returns a broker whose short tails only the journal has made durable. */
+  private static Broker withJournaledLogs() throws IOException {
+    Broker broker = new Broker();
+    broker.fixture.withJournals(ShardFixture.LARGE_JOURNAL);
+    List<TopicIdPartition> partitions = List.copyOf(broker.records.keySet());
+    partitions.forEach(each -> broker.fixture.configure(each, Map.of("gofka.durability", "fsync")));
+    broker.startAgain(true);
+    partitions.forEach(each -> broker.append(each, "journaled"));
+    return broker;
+  }
+
+  @Test
+  void powerFailureAtAnyStepLosesNoJournaledRecord() throws IOException {
+    Random random = new Random(Seeds.single(1));
+    boolean hasEnded = false;
+    for (int steps = 0; !hasEnded; steps++) {
+      Broker broker = withJournaledLogs();
+      broker.stopping.stopAfter(steps);
+      assertTrue(broker.fixture.stop());
+      hasEnded = !broker.stopping.isStopped();
+      broker.faulty.losePower(random);
+      broker.startAgain(true);
+    }
+  }
+
+  @Test
+  void faultAtAnyStepOfTheStartAfterAKillLosesNoJournaledRecord() throws IOException {
+    Random random = new Random(Seeds.single(1));
+    boolean met = true;
+    for (int at = 1; met; at++) {
+      Broker broker = withJournaledLogs();
+      broker.faulty.kill();
+      broker.faulty.fail(Fault.EIO, at, false);
+      try {
+        broker.fixture.start();
+      } catch (IOException unreadableDirectory) {
+        assertTrue(broker.faulty.hasMetFault());
+      }
+      met = broker.faulty.hasMetFault();
+      broker.faulty.losePower(random);
+      broker.startAgain(true);
+    }
+  }
+
   /** Among the faults are a shared sync that fails, and one that hides a write error. */
   @Test
   void stopWithADiskFaultCountsAsCleanOnlyIfAllIsDurable() throws IOException {

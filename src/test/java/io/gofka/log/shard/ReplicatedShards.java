@@ -7,6 +7,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.KeyValues;
+import io.gofka.log.OsDurability;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -40,9 +41,7 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.ToBroker;
-import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StrictDisks;
@@ -76,6 +75,7 @@ public final class ReplicatedShards {
   private final SortedMap<Integer, Broker> brokers = new TreeMap<>();
   private final boolean followersServeReads;
   private ClusterImage image = ClusterImage.EMPTY;
+  private int journalBytes = ShardFixture.NO_JOURNAL;
 
   /** A broker, the streams to it, and what it has sent. */
   public final class Broker {
@@ -99,6 +99,7 @@ public final class ReplicatedShards {
 
     private void start(ClusterImage first, long brokerEpoch) throws IOException {
       Disk used = id % 2 == 0 ? StrictDisks.asOnWindows(access) : access;
+      host.openJournals(List.of(used), journalBytes);
       shard =
           new LogShard(
               id,
@@ -297,15 +298,18 @@ public final class ReplicatedShards {
   }
 
   private static LogConfig configOf(ClusterImage image, String topic) {
-    return LogConfig.of(
-        TopicConfig.of(BrokerConfig.DEFAULTS, InternalDurability.overrides(image, topic)),
-        Long.MAX_VALUE);
+    return OsDurability.log(InternalDurability.overrides(image, topic));
   }
 
   // ---- the cluster
 
   public Broker broker(int id) {
     return brokers.get(id);
+  }
+
+  /** From each broker's next start on. */
+  public void withJournals(int maxFileBytes) {
+    journalBytes = maxFileBytes;
   }
 
   public void start() throws IOException {

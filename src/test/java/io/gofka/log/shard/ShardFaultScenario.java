@@ -81,7 +81,8 @@ final class ShardFaultScenario {
     long startOffset;
   }
 
-  ShardFaultScenario(long seed, long fateSeed) {
+  ShardFaultScenario(long seed, long fateSeed, int journalBytes) {
+    fixture.withJournals(journalBytes);
     this.random = new Random(seed);
     this.fate = new Random(fateSeed);
   }
@@ -89,8 +90,8 @@ final class ShardFaultScenario {
   // ---- the run
 
   /** How many operations a run without a fault takes. */
-  static long operations(long seed) throws IOException {
-    ShardFaultScenario scenario = new ShardFaultScenario(seed, 0);
+  static long operations(long seed, int journalBytes) throws IOException {
+    ShardFaultScenario scenario = new ShardFaultScenario(seed, 0, journalBytes);
     scenario.run(NEVER, Fault.EIO, false);
     return scenario.disk.operations();
   }

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 class ShardFaultTest {
   private static final int OPERATIONS = 2_000;
   private static final int STRIDE = Amount.of(29, 1);
+  private static final List<Integer> JOURNALS =
+      List.of(ShardFixture.NO_JOURNAL, ShardFixture.SMALL_JOURNAL, ShardFixture.LARGE_JOURNAL);
 
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.gofka.log");
 
@@ -52,8 +54,10 @@ class ShardFaultTest {
 
   @Test
   void scenarioHasAsManyOperationsAsItIsSaidToHave() throws IOException {
-    long operations = ShardFaultScenario.operations(seed);
-    assertTrue(operations >= OPERATIONS, () -> "only " + operations);
+    for (int journalBytes : JOURNALS) {
+      long operations = ShardFaultScenario.operations(seed, journalBytes);
+      assertTrue(operations >= OPERATIONS, () -> "only " + operations);
+    }
   }
 
   /**
@@ -83,7 +87,8 @@ class ShardFaultTest {
 
   @CanIgnoreReturnValue
   private ShardFaultScenario fail(int k, Fault fault, boolean lasting) {
-    ShardFaultScenario scenario = new ShardFaultScenario(seed, k);
+    ShardFaultScenario scenario =
+        new ShardFaultScenario(seed, k, JOURNALS.get(k % JOURNALS.size()));
     try {
       scenario.run(k, fault, lasting);
     } catch (IOException | RuntimeException | AssertionError failed) {

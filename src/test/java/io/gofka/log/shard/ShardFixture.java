@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.OsDurability;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -28,9 +29,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
@@ -56,6 +55,15 @@ import java.util.UUID;
 public final class ShardFixture {
   public static final int BROKER = 1;
 
+  /** Each log syncs its own segments. */
+  public static final int NO_JOURNAL = 0;
+
+  /** A journal's file of this size is full after three blocks, so checkpoints are frequent. */
+  public static final int SMALL_JOURNAL = 16 << 10;
+
+  /** With this size, short tests see no checkpoint. */
+  public static final int LARGE_JOURNAL = 1 << 20;
+
   private static final int PLENTY = 1 << 20;
 
   private final List<Disk> disks;
@@ -65,6 +73,7 @@ public final class ShardFixture {
   private long nextReadId;
   private int topicIds;
   private int shards = 1;
+  private int journalBytes;
   private ReplicaSettings replicas = ReplicaSettings.ALONE;
 
   public ShardFixture(Disk... disks) {
@@ -100,6 +109,11 @@ public final class ShardFixture {
     replicas = new ReplicaSettings(brokerEpoch, 30_000, 5_000, false);
   }
 
+  /** From the next start on. Otherwise each log syncs its own segments. */
+  public void withJournals(int maxFileBytes) {
+    journalBytes = maxFileBytes;
+  }
+
   public void start() throws IOException {
     start(disks, new TreeMap<>());
   }
@@ -116,6 +130,7 @@ public final class ShardFixture {
     for (Disk disk : usable) {
       found.add(LogDirectory.open(disk, (topic, partition) -> true, usable.size() > 1));
     }
+    host.openJournals(usable, journalBytes);
     shard =
         new LogShard(
             BROKER,
@@ -151,7 +166,7 @@ public final class ShardFixture {
   }
 
   public static LogConfig config(Map<String, String> settings) {
-    return LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), Long.MAX_VALUE);
+    return OsDurability.log(settings);
   }
 
   // ---- topics

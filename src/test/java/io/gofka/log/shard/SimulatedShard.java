@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.journal.Journals;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
@@ -106,6 +107,7 @@ public final class SimulatedShard {
       long brokerEpoch,
       BrokerConfig config,
       MemoryDisk disk,
+      int journalBytes,
       String bootId,
       Optional<Tier> tier,
       Clock clock,
@@ -114,7 +116,12 @@ public final class SimulatedShard {
     this.clock = clock;
     LogDirs directories =
         new LogDirs(
-            new OneDisk(disk, Optional.of(bootId)), List.of("data"), new TreeMap<>(), Map.of());
+            new OneDisk(disk, Optional.of(bootId)),
+            List.of("data"),
+            new TreeMap<>(),
+            Map.of(),
+            Optional.empty(),
+            new Journals(journalBytes));
     this.verticle =
         new LogShardVerticle(
             bus,
@@ -270,7 +277,7 @@ public final class SimulatedShard {
   /** Whether the log has records below this offset that aren't synced. */
   public boolean hasUnsyncedBelow(TopicIdPartition partition, long offset) {
     return log(partition)
-        .filter(log -> log.flushedOffset() < Math.min(offset, log.logEndOffset()))
+        .filter(log -> log.durability().durableOffset() < Math.min(offset, log.logEndOffset()))
         .isPresent();
   }
 

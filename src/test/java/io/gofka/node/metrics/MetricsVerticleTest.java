@@ -17,6 +17,7 @@ import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.metadata.command.AskToStop;
@@ -90,7 +91,9 @@ class MetricsVerticleTest {
   }
 
   private LogMeasures measures() {
-    var directory = new DirectoryMeasures("/data", offline, Map.of(Condition.SERVING, 7), 42);
+    var directory =
+        new DirectoryMeasures(
+            "/data", offline, Map.of(Condition.SERVING, 7), 42, SyncMeasures.NONE);
     return new LogMeasures(List.of(directory), false, 0, 99, ReplicaMeasures.NONE);
   }
 

@@ -16,6 +16,7 @@ import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.raft.QuorumState.Role;
 import io.gofka.metadata.record.ImageUpdate;
@@ -46,7 +47,7 @@ class MonitoringPageTest {
   @Test
   void pageExplainsEveryMetricAsTheNodeDoes() {
     DirectoryMeasures directory =
-        new DirectoryMeasures("/a", false, Map.of(Condition.SERVING, 1), 1);
+        new DirectoryMeasures("/a", false, Map.of(Condition.SERVING, 1), 1, SyncMeasures.NONE);
     LogMeasures shard = new LogMeasures(List.of(directory), false, 0, 0, ReplicaMeasures.NONE);
     Requests requests = new Requests("Produce", 1, 1, 1, 0, new LatencyAmounts().now());
     Traffic loop = new Traffic(List.of(requests), 1, List.of());

@@ -7,10 +7,12 @@ import io.gofka.broker.network.Latencies;
 import io.gofka.broker.network.LatencyAmounts;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.log.disk.SyncWaits.Totals;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,17 @@ class NodeMetricsTest {
     assertHas(text, "gofka_replication_lag_offsets 17");
     assertHas(text, "gofka_replication_pushed_bytes_total 1500");
     assertHas(text, "gofka_replication_copied_bytes_total 30");
+  }
+
+  @Test
+  void shardsAddUpTheirSyncsAndShareTheJournal() {
+    var syncs = new SyncMeasures(new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, false);
+    LogMeasures shard = shard(new DirectoryMeasures("/a", false, Map.of(), 0, syncs), false, 0);
+    String text = NodeMetrics.text(List.of(shard, shard), List.of(), JVM);
+    assertHas(text, "gofka_log_syncs_total{directory=\"/a\",target=\"journal\"} 6");
+    assertHas(text, "gofka_log_sync_seconds_total{directory=\"/a\",target=\"journal\"} 0.5");
+    assertHas(text, "gofka_log_sync_bytes_total{directory=\"/a\",target=\"segment\"} 18");
+    assertHas(text, "gofka_log_journal_size_bytes{directory=\"/a\"} 8192");
   }
 
   @Test
@@ -121,7 +134,7 @@ class NodeMetricsTest {
 
   private static DirectoryMeasures directory(
       String path, boolean offline, Map<Condition, Integer> partitions, long sizeBytes) {
-    return new DirectoryMeasures(path, offline, partitions, sizeBytes);
+    return new DirectoryMeasures(path, offline, partitions, sizeBytes, SyncMeasures.NONE);
   }
 
   private static LogMeasures shard(DirectoryMeasures directory, boolean stalls, long bytes) {

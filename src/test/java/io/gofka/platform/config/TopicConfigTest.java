@@ -137,13 +137,13 @@ class TopicConfigTest {
 
   @Test
   void durabilityIsThatOfTheBrokerUnlessTheTopicHasItsOwn() {
-    BrokerConfig careful = BrokerConfig.of(Map.of(GOFKA_DURABILITY.name(), "fsync"));
-    assertEquals(Durability.OS, TopicConfig.DEFAULTS.get(TopicConfigs.GOFKA_DURABILITY));
+    BrokerConfig unsynced = BrokerConfig.of(Map.of(GOFKA_DURABILITY.name(), "os"));
+    assertEquals(Durability.FSYNC, TopicConfig.DEFAULTS.get(TopicConfigs.GOFKA_DURABILITY));
     assertEquals(
-        Durability.FSYNC, TopicConfig.of(careful, Map.of()).get(TopicConfigs.GOFKA_DURABILITY));
+        Durability.OS, TopicConfig.of(unsynced, Map.of()).get(TopicConfigs.GOFKA_DURABILITY));
     assertEquals(
-        Durability.OS,
-        TopicConfig.of(careful, Map.of(GOFKA_DURABILITY.name(), "os"))
+        Durability.FSYNC,
+        TopicConfig.of(unsynced, Map.of(GOFKA_DURABILITY.name(), "fsync"))
             .get(TopicConfigs.GOFKA_DURABILITY));
     assertEquals(
         1,

@@ -14,6 +14,14 @@ final class MemoryContent {
       return bytes == null;
     }
 
+    /** Zeros in place of its bytes, except for a start that the content has already. */
+    Change zeroedIn(byte[] content) {
+      int from = Math.min(position, content.length);
+      int differing = Arrays.mismatch(bytes, 0, bytes.length, content, from, content.length);
+      byte[] same = Arrays.copyOf(bytes, differing < 0 ? bytes.length : differing);
+      return new Change(position, Arrays.copyOf(same, bytes.length));
+    }
+
     /** Truncates, or writes the first {@code length} bytes. */
     byte[] applyTo(byte[] content, int length) {
       if (isTruncation()) {
@@ -85,8 +93,7 @@ final class MemoryContent {
       } else if (chance == 1 && change.bytes.length > 0) {
         result = change.applyTo(result, random.nextInt(change.bytes.length));
       } else if (chance == 2) {
-        byte[] zeros = new byte[change.bytes.length];
-        result = new Change(change.position, zeros).applyTo(result, zeros.length);
+        result = change.zeroedIn(result).applyTo(result, change.bytes.length);
       }
     }
     return result;

@@ -18,27 +18,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Appends of one partition that are written to its log together, with one write and, where
- * required, one sync. Either all of them succeed or none.
+ * Appends of one partition that are written to its log with one write. Either all of them become
+ * part of the log, or none.
  */
 final class AppendGroup implements LogWrite {
-  private static final short ACKS_ALL = -1;
-
   private final ShardPartition partition;
   private final PartitionLog log;
   private final ShardLeading leading;
+  private final ShardSyncs syncs;
   private final AppendWatch watch;
   private final Optional<LedPartition> led;
   private final long timestampMs;
   private final boolean stamped;
   private final List<QueuedAppend> members = new ArrayList<>(1);
-  private List<Repetition> repetitions = List.of();
   private Optional<LogAppend> append = Optional.empty();
   private boolean waitsForGaps;
   private Map<Long, RecordBatch> lastOfProducer = Map.of();
-
-  /** A repeated batch that is in the log already, but not yet durable. */
-  private record Repetition(QueuedAppend queued, Duplicate first) {}
 
   /**
    * @param timestampMs wall clock time of the append
@@ -47,12 +42,14 @@ final class AppendGroup implements LogWrite {
   AppendGroup(
       ShardPartition partition,
       ShardLeading leading,
+      ShardSyncs syncs,
       AppendWatch watch,
       long timestampMs,
       boolean stamped) {
     this.partition = partition;
     this.log = partition.log();
     this.leading = leading;
+    this.syncs = syncs;
     this.watch = watch;
     this.led = partition.led();
     this.timestampMs = timestampMs;
@@ -83,15 +80,12 @@ final class AppendGroup implements LogWrite {
   }
 
   boolean isEmpty() {
-    return members.isEmpty() && repetitions.isEmpty();
+    return members.isEmpty();
   }
 
-  /**
-   * What is to be written; empty when the group has only repeated batches, which wait for a sync.
-   */
   @Override
-  public Optional<LogAppend> append() {
-    return append;
+  public LogAppend append() {
+    return append.orElseThrow();
   }
 
   // ---- which appends may join
@@ -149,51 +143,23 @@ final class AppendGroup implements LogWrite {
     }
   }
 
-  /** The append is answered when the batch that it repeats is durable. */
-  void addRepetition(QueuedAppend queued, Duplicate first) {
-    if (repetitions.isEmpty()) {
-      repetitions = new ArrayList<>(1);
-    }
-    repetitions.add(new Repetition(queued, first));
-  }
-
   // ---- the result
 
-  @Override
-  public boolean mustSync() {
-    return !repetitions.isEmpty()
-        || append.filter(each -> log.durability().mustSync(each.endOffset())).isPresent();
-  }
-
-  /** The group is part of the log, and as durable here as required: followers may receive it. */
+  /** The group is part of the log: followers may receive it. */
   @Override
   public void onWritten() {
-    append.ifPresent(written -> leading.onAppended(partition, led, written));
+    leading.onAppended(partition, led, append());
     long logAppendTimeMs = stamped ? timestampMs : RecordBatch.NO_TIMESTAMP;
     for (QueuedAppend member : members) {
       member.onWritten();
       watch.onAppended(member, timestampMs);
-      if (isAnswered(member.requiredAcks(), member.lastBatch().lastOffset())) {
-        member.succeed(logAppendTimeMs, partition.visibleStartOffset());
-      } else {
-        leading.park(partition, led, Parked.written(member, logAppendTimeMs));
-      }
+      syncs.answer(partition, log, led, Parked.written(member, logAppendTimeMs));
     }
-    repetitions.forEach(repetition -> succeedAs(repetition.queued(), repetition.first()));
   }
 
-  /** The repeated batch is part of the log, and durable here. */
+  /** The repeated batch is part of the log. It waits as its first copy does. */
   void succeedAs(QueuedAppend queued, Duplicate first) {
-    if (isAnswered(queued.requiredAcks(), first.lastOffset())) {
-      queued.succeedAs(first, stamped, partition.visibleStartOffset());
-    } else {
-      leading.park(partition, led, Parked.repeated(queued, first, stamped));
-    }
-  }
-
-  /** Whether the append can be answered without waiting for other replicas. */
-  private boolean isAnswered(short requiredAcks, long lastOffset) {
-    return requiredAcks != ACKS_ALL || lastOffset < log.highWatermark();
+    syncs.answer(partition, log, led, Parked.repeated(queued, first, stamped));
   }
 
   @Override
@@ -204,21 +170,17 @@ final class AppendGroup implements LogWrite {
   private void refuse(ErrorCode error, String message) {
     append.ifPresent(LogAppend::close);
     members.forEach(member -> member.refuse(error, message));
-    repetitions.forEach(repetition -> repetition.queued().refuse(error, message));
   }
 
   @Override
   public void onFailed() {
     append.ifPresent(LogAppend::close);
     members.forEach(QueuedAppend::refuseForStorage);
-    // The batches that they repeat are in the log and may stay there.
-    repetitions.forEach(repetition -> repetition.queued().answerOutcomeUnknown());
   }
 
   @Override
   public void onOutcomeUnknown() {
     append.ifPresent(LogAppend::close);
     members.forEach(QueuedAppend::answerOutcomeUnknown);
-    repetitions.forEach(repetition -> repetition.queued().answerOutcomeUnknown());
   }
 }

@@ -13,6 +13,7 @@ import io.gofka.log.shard.leader.ShardLeading;
 import io.gofka.log.shard.table.Answers;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
+import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Loop;
@@ -35,6 +36,7 @@ public final class RecordDeletion {
   private final PartitionTable table;
   private final Loop loop;
   private final ShardWork work;
+  private final ShardFailures failures;
   private final ShardLeading leading;
   private final LeaderSteps.Factory leaderSteps;
 
@@ -42,11 +44,13 @@ public final class RecordDeletion {
       PartitionTable table,
       Loop loop,
       ShardWork work,
+      ShardFailures failures,
       ShardLeading leading,
       LeaderSteps.Factory leaderSteps) {
     this.table = table;
     this.loop = loop;
     this.work = work;
+    this.failures = failures;
     this.leading = leading;
     this.leaderSteps = leaderSteps;
   }
@@ -103,7 +107,13 @@ public final class RecordDeletion {
   private void deleteLocally(
       ShardPartition partition, long offset, int timeoutMs, Consumer<Deleted> reply) {
     TopicIdPartition id = partition.id();
-    partition.log().deleteBefore(offset);
+    try {
+      partition.log().syncAndDeleteBefore(offset);
+    } catch (IOException failure) {
+      failures.onFailure(partition, failure);
+      reply.accept(new Deleted(id, ErrorCode.KAFKA_STORAGE_ERROR, -1));
+      return;
+    }
     long logStartOffset = partition.visibleStartOffset();
     work.runDiskTasks(partition);
     work.doInOrder(

@@ -38,15 +38,14 @@ import org.slf4j.Logger;
  * Serves the append requests of a shard.
  *
  * <p>Normally an append is checked at once, written to the page cache at the end of the event
- * loop's turn, together with everything else that arrived for the partition in this turn, and then
- * answered. One large write costs less than several small ones, and this delays no answer: the loop
- * reads the other requests first in any case.
+ * loop's turn, together with everything else that arrived for the partition in this turn. One large
+ * write costs less than several small ones, and this delays no answer: the loop reads the other
+ * requests first in any case.
  *
- * <p>A worker thread is used when checking the records takes long ({@link AppendChecks}); when the
- * records have to be synced before the answer (then it writes and syncs in one step); and for plain
+ * <p>A worker thread is used when checking the records takes long ({@link AppendChecks}), and for
  * writes while the disk is slow ({@link DiskPace}) or syncing. Appends that arrive for the
- * partition meanwhile wait for the next write and the next sync, and share them. The order of
- * arrival is kept in all cases.
+ * partition meanwhile share the next write. The order of arrival is kept in all cases. {@link
+ * ShardSyncs} answers an append when it is durable.
  */
 public final class ShardAppends {
   private static final Logger LOG = Loggers.of(ShardAppends.class);
@@ -58,6 +57,7 @@ public final class ShardAppends {
   private final ShardLimits limits;
   private final ShardLeading leading;
   private final ShardWrites writes;
+  private final ShardSyncs syncs;
   private final ShardDoubts doubts;
   private final AppendChecks checks;
   private final AppendWatch watch;
@@ -73,6 +73,7 @@ public final class ShardAppends {
       ShardLimits limits,
       ShardLeading leading,
       ShardWrites writes,
+      ShardSyncs syncs,
       ShardDoubts doubts) {
     this.table = table;
     this.loop = loop;
@@ -81,6 +82,7 @@ public final class ShardAppends {
     this.limits = limits;
     this.leading = leading;
     this.writes = writes;
+    this.syncs = syncs;
     this.doubts = doubts;
     this.checks = new AppendChecks(table, loop, work);
     this.watch = new AppendWatch(loop);
@@ -217,7 +219,8 @@ public final class ShardAppends {
 
   private AppendGroup collect(ShardPartition partition, AppendQueue queue) {
     boolean stamped = partition.config().rules().timestampType() == TimestampType.LOG_APPEND_TIME;
-    AppendGroup group = new AppendGroup(partition, leading, watch, loop.timestampMs(), stamped);
+    AppendGroup group =
+        new AppendGroup(partition, leading, syncs, watch, loop.timestampMs(), stamped);
     while (queue.hasNext() && place(queue.next(), group)) {
       queue.removeNext();
     }
@@ -236,8 +239,7 @@ public final class ShardAppends {
       }
       PartitionLog log = partition.log();
       if (next.expectedOffset().isPresent()
-          && (group.append().isPresent()
-              || next.expectedOffset().getAsLong() != log.logEndOffset())) {
+          && (!group.isEmpty() || next.expectedOffset().getAsLong() != log.logEndOffset())) {
         throw new ApiException(
             ErrorCode.OFFSET_OUT_OF_RANGE,
             next.id() + " doesn't end at offset " + next.expectedOffset().getAsLong());
@@ -253,14 +255,14 @@ public final class ShardAppends {
       if (!followsOwnBatch) {
         Optional<Duplicate> duplicate = next.checkProducers(log);
         if (duplicate.isPresent()) {
-          answerDuplicate(next, duplicate.get(), group);
+          group.succeedAs(next, duplicate.get());
           return true;
         }
       }
       if (group.isStamped()) {
         next.batches().forEach(batch -> batch.stampLogAppendTime(group.timestampMs()));
       }
-      if (group.append().isPresent()) {
+      if (!group.isEmpty()) {
         return extend(next, group, log);
       }
       group.begin(
@@ -303,24 +305,10 @@ public final class ShardAppends {
   }
 
   private static boolean extend(QueuedAppend next, AppendGroup group, PartitionLog log) {
-    LogAppend append = group.append().orElseThrow();
-    if (!log.extend(append, next.batches(), next.sizeBytes(), group.timestampMs())) {
+    if (!log.extend(group.append(), next.batches(), next.sizeBytes(), group.timestampMs())) {
       return false;
     }
     group.add(next);
     return true;
-  }
-
-  /**
-   * Even a batch that is in the log may have to be synced: the settings may have been less strict
-   * when it was first sent.
-   */
-  private static void answerDuplicate(QueuedAppend next, Duplicate duplicate, AppendGroup group) {
-    PartitionLog log = next.partition().log();
-    if (log.durability().mustSync(duplicate.lastOffset() + 1)) {
-      group.addRepetition(next, duplicate);
-    } else {
-      group.succeedAs(next, duplicate);
-    }
   }
 }

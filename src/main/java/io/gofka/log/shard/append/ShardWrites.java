@@ -13,7 +13,10 @@ import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,8 +24,8 @@ import org.slf4j.Logger;
 
 /**
  * Writes to the logs of a shard. Usually this is a short copy to the page cache on the shard's own
- * thread. A worker does it when the data has to be synced, while the disk is slow ({@link
- * DiskPace}) or syncing, and when too many files would have to be opened.
+ * thread. A worker does it while the disk is slow ({@link DiskPace}) or syncing, and when too many
+ * files would have to be opened. {@link ShardSyncs} then makes the records durable.
  */
 public final class ShardWrites {
   private static final Logger LOG = Loggers.of(ShardWrites.class);
@@ -30,24 +33,23 @@ public final class ShardWrites {
   /** Files opened for writing in one turn of the event loop; a worker opens further ones. */
   public static final int MAX_OPENED_ON_LOOP = 20;
 
-  /**
-   * Files that a worker opens in one task: each change of threads costs as much as opening several
-   * files.
-   */
-  private static final int OPENED_AT_ONCE = 64;
+  /** Writes in one task of a worker: each change of threads costs as much as several writes. */
+  private static final int WRITTEN_AT_ONCE = 64;
 
   private final Loop loop;
   private final ShardWork work;
   private final ShardFailures failures;
   private final DiskPace pace;
+  private final ShardSyncs syncs;
   private final Supplier<List<WriteBack>> writeBack;
   private final Consumer<ShardPartition> afterWrite;
   private boolean lookDue;
   private int opened;
-  private List<Opening> openings = new ArrayList<>();
+  // By log directory: a disk that hangs must not hold up the writes to another disk.
+  private Map<String, List<Deferred>> deferred = new LinkedHashMap<>();
 
-  /** A write whose file has to be opened first. */
-  private record Opening(ShardPartition partition, LogWrite write) {}
+  /** A write that is left to a worker. */
+  private record Deferred(ShardPartition partition, LogWrite write) {}
 
   /**
    * @param afterWrite lets waiting appends go on, after a write that has ended in a later turn
@@ -57,12 +59,14 @@ public final class ShardWrites {
       ShardWork work,
       ShardFailures failures,
       DiskPace pace,
+      ShardSyncs syncs,
       Supplier<List<WriteBack>> writeBack,
       Consumer<ShardPartition> afterWrite) {
     this.loop = loop;
     this.work = work;
     this.failures = failures;
     this.pace = pace;
+    this.syncs = syncs;
     this.writeBack = writeBack;
     this.afterWrite = afterWrite;
   }
@@ -82,10 +86,8 @@ public final class ShardWrites {
    * then reports the result to {@code write}.
    */
   public void write(ShardPartition partition, LogWrite write) {
-    Optional<LogAppend> append = write.append();
     if (partition.state() != LogState.SERVING
-        || append.isEmpty()
-        || !write.log().mustWaitForDurability(append.get())) {
+        || !write.log().mustWaitForDurability(write.append())) {
       writeNow(partition, write);
       return;
     }
@@ -120,15 +122,21 @@ public final class ShardWrites {
       return;
     }
     lookLater();
-    if (!write.mustSync() && hasOpenedEnough(write)) {
-      openLater(partition, write);
+    if (hasOpenedEnough(write)) {
+      writeLater(partition, write);
       return;
     }
-    if (write.mustSync() || pace.avoidsLoop(loop.nowMs()) || write.log().isDiskSyncing()) {
-      writeOnWorker(partition, write);
+    LogAppend append = write.append();
+    if (pace.avoidsLoop(loop.nowMs())) {
+      append.waitForWorker();
+      writeOnWorker(List.of(new Deferred(partition, write)), false);
       return;
     }
-    LogAppend append = write.append().orElseThrow();
+    if (write.log().isDiskSyncing()) {
+      append.waitForWorker();
+      writeLater(partition, write);
+      return;
+    }
     try {
       long fromMs = loop.nowMs();
       append.write();
@@ -145,11 +153,12 @@ public final class ShardWrites {
       undo(partition, write);
       return;
     }
-    partition.appends().endWriting();
-    reportWritten(partition, write);
+    endWritten(partition, write);
   }
 
-  private void reportWritten(ShardPartition partition, LogWrite write) {
+  private void endWritten(ShardPartition partition, LogWrite write) {
+    syncs.onCommitted(partition, write.append());
+    partition.appends().endWriting();
     work.runDiskTasks(partition);
     if (partition.config().flushMs() != Long.MAX_VALUE
         && write.log().flushedOffset() < write.log().logEndOffset()) {
@@ -161,6 +170,7 @@ public final class ShardWrites {
     } catch (RuntimeException | Error bug) {
       failures.onBug(partition, bug);
     }
+    syncs.maybeSync(partition);
   }
 
   /**
@@ -168,7 +178,7 @@ public final class ShardWrites {
    * Opening one file is quick; a request to thousands of partitions would block the event loop.
    */
   private boolean hasOpenedEnough(LogWrite write) {
-    if (write.append().orElseThrow().isOpen()) {
+    if (write.append().isOpen()) {
       return false;
     }
     if (opened == 0) {
@@ -178,57 +188,64 @@ public final class ShardWrites {
     return opened > MAX_OPENED_ON_LOOP;
   }
 
-  private void openLater(ShardPartition partition, LogWrite write) {
-    if (openings.isEmpty()) {
+  private void writeLater(ShardPartition partition, LogWrite write) {
+    if (deferred.isEmpty()) {
       // Counted as work in progress: a stop has to wait for it, to sync what it writes.
-      work.soon(this::openTogether);
+      work.soon(this::writeTogether);
     }
-    openings.add(new Opening(partition, write));
+    deferred
+        .computeIfAbsent(partition.directoryName(), _ -> new ArrayList<>())
+        .add(new Deferred(partition, write));
   }
 
-  /** Distributes the files to be opened in this turn over the workers. */
-  private void openTogether() {
-    List<Opening> all = openings;
-    openings = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += OPENED_AT_ONCE) {
-      open(all.subList(from, Math.min(all.size(), from + OPENED_AT_ONCE)));
+  /** Distributes the writes of this turn over the workers. */
+  private void writeTogether() {
+    Collection<List<Deferred>> directories = deferred.values();
+    deferred = new LinkedHashMap<>();
+    for (List<Deferred> all : directories) {
+      for (int from = 0; from < all.size(); from += WRITTEN_AT_ONCE) {
+        writeOnWorker(all.subList(from, Math.min(all.size(), from + WRITTEN_AT_ONCE)), true);
+      }
     }
   }
 
-  private void open(List<Opening> some) {
-    DiskPace.Write underWay = pace.begin(loop.nowMs(), true);
+  /**
+   * @param mayWait whether the writes may have to wait for a sync or for their files
+   */
+  private void writeOnWorker(List<Deferred> some, boolean mayWait) {
+    DiskPace.Write underWay = pace.begin(loop.nowMs(), mayWait);
     work.write(
-        () -> some.stream().map(each -> write(each.write())).toList(),
+        () -> some.stream().map(each -> write(each.write().append())).toList(),
         results -> {
           pace.end(underWay, loop.nowMs());
           for (int i = 0; i < some.size(); i++) {
-            opened(some.get(i), results.get(i));
+            ended(some.get(i), results.get(i));
           }
         },
         bug -> {
           pace.end(underWay, loop.nowMs());
-          some.forEach(each -> opened(each, Optional.of(bug)));
+          some.forEach(each -> ended(each, Optional.of(bug)));
         });
   }
 
   /** On a worker thread. Returns the failure, so that it doesn't affect the other writes. */
-  private static Optional<Throwable> write(LogWrite write) {
+  private static Optional<Throwable> write(LogAppend append) {
     try {
-      write.append().orElseThrow().write();
-      write.append().orElseThrow().letGo();
+      append.write();
+      append.letGo();
       return Optional.empty();
     } catch (IOException | RuntimeException | Error failure) {
       return Optional.of(failure);
     }
   }
 
-  private void opened(Opening opening, Optional<Throwable> failure) {
+  private void ended(Deferred ended, Optional<Throwable> failure) {
     if (failure.isPresent()) {
-      failures.onFailure(opening.partition(), failure.get());
-      undo(opening.partition(), opening.write());
+      failures.onFailure(ended.partition(), failure.get());
+      undo(ended.partition(), ended.write());
     } else {
-      onWritten(opening.partition(), opening.write(), () -> {});
-      afterWrite.accept(opening.partition());
+      onWritten(ended.partition(), ended.write());
+      afterWrite.accept(ended.partition());
     }
   }
 
@@ -250,64 +267,18 @@ public final class ShardWrites {
     }
   }
 
-  private void writeOnWorker(ShardPartition partition, LogWrite write) {
-    write.append().ifPresent(LogAppend::waitForWorker);
-    DiskTask task;
-    try {
-      task = task(write);
-    } catch (IOException failure) {
-      failures.onFailure(partition, failure);
-      partition.appends().endWriting();
-      write.onFailed();
-      return;
-    }
-    DiskPace.Write underWay = pace.begin(loop.nowMs(), write.mustSync());
-    work.write(
-        () -> {
-          task.run();
-          return true;
-        },
-        done -> {
-          pace.end(underWay, loop.nowMs());
-          onWritten(partition, write, task);
-          afterWrite.accept(partition);
-        },
-        failure -> {
-          pace.end(underWay, loop.nowMs());
-          failures.onFailure(partition, failure);
-          undo(partition, write);
-        });
-  }
-
-  private static DiskTask task(LogWrite write) throws IOException {
-    Optional<LogAppend> append = write.append();
-    if (append.isEmpty()) {
-      return write.log().flush();
-    }
-    return write.mustSync()
-        ? write.log().durability().writeAndSync(append.get())
-        : () -> {
-          append.get().write();
-          append.get().letGo();
-        };
-  }
-
-  private void onWritten(ShardPartition partition, LogWrite write, DiskTask task) {
+  private void onWritten(ShardPartition partition, LogWrite write) {
     boolean counts = partition.state() == LogState.SERVING && partition.log() == write.log();
     if (counts) {
       try {
-        if (write.append().isPresent()) {
-          write.log().commit(write.append().get(), write.timestampMs(), loop.nowMs());
-        }
-        task.done();
+        write.log().commit(write.append(), write.timestampMs(), loop.nowMs());
       } catch (RuntimeException | Error bug) {
         failures.onBug(partition, bug);
         counts = false;
       }
     }
     if (counts) {
-      partition.appends().endWriting();
-      reportWritten(partition, write);
+      endWritten(partition, write);
     } else {
       undo(partition, write); // Records before it may be lost.
     }
@@ -318,7 +289,7 @@ public final class ShardWrites {
    * removed from the file; otherwise the next start would recover complete batches from them.
    */
   private void undo(ShardPartition partition, LogWrite write) {
-    if (write.append().isEmpty() || partition.isGone()) {
+    if (partition.isGone()) {
       refuse(partition, write);
       return;
     }
@@ -326,7 +297,7 @@ public final class ShardWrites {
       end(partition, write::onOutcomeUnknown); // The file with that name may be another one now.
       return;
     }
-    DiskTask undoing = write.log().durability().removeFailedAppend(write.append().get());
+    DiskTask undoing = write.log().durability().removeFailedAppend(write.append());
     work.write(
         () -> {
           undoing.run();
@@ -341,7 +312,7 @@ public final class ShardWrites {
               "{}: records of a failed write may reappear after the next start, because they"
                   + " can't be removed from {} now: {}",
               partition.id(),
-              write.append().get().segment().path(),
+              write.append().segment().path(),
               failure.toString());
           end(partition, write::onOutcomeUnknown);
           afterWrite.accept(partition);

@@ -430,6 +430,7 @@ public final class LogMove {
   private void goOn() {
     partition.held(false);
     partition.appends().endWriting();
+    work.goOn(partition);
     appends.proceed(partition);
   }
 

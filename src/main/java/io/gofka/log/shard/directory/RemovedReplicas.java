@@ -2,15 +2,19 @@ package io.gofka.log.shard.directory;
 
 import io.gofka.common.Loggers;
 import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.directory.RemainingReplicas.Verdict;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.tier.ShardTier;
+import io.gofka.log.shard.work.ShardWork;
 import io.gofka.log.tier.LastCopyCheck;
 import io.gofka.platform.bus.Loop;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -22,6 +26,7 @@ public final class RemovedReplicas {
 
   private final PartitionTable table;
   private final Loop loop;
+  private final ShardWork work;
   private final ShardTier tier;
   private final ShardDirectories directories;
   private final ShardFolders folders;
@@ -31,12 +36,14 @@ public final class RemovedReplicas {
   public RemovedReplicas(
       PartitionTable table,
       Loop loop,
+      ShardWork work,
       ShardTier tier,
       ShardDirectories directories,
       ShardFolders folders,
       ShardSetAside setAside) {
     this.table = table;
     this.loop = loop;
+    this.work = work;
     this.tier = tier;
     this.directories = directories;
     this.folders = folders;
@@ -56,6 +63,9 @@ public final class RemovedReplicas {
     }
     directories.removed(partition.directory());
     Optional<PartitionLog> log = partition.anyLog();
+    if (!table.image().wasDeleted(partition.id().topicId())) {
+      log.filter(removed -> removed.durability().needsJournal()).ifPresent(this::sync);
+    }
     log.ifPresent(PartitionLog::closeFiles);
     if (log.isPresent() && !log.get().isOnDisk()) {
       folders.release(folder);
@@ -65,6 +75,25 @@ public final class RemovedReplicas {
       partition
           .appends()
           .whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log, isSpare));
+    }
+  }
+
+  /** The folder may be set aside, where no replay of the journal reaches it. */
+  private void sync(PartitionLog log) {
+    Consumer<Throwable> warn =
+        failure ->
+            LOG.warn("{}: failed to sync the removed log: {}", log.partition(), failure.toString());
+    try {
+      DiskTask flush = log.flush();
+      work.inOrder(
+          () -> {
+            flush.run();
+            return true;
+          },
+          _ -> {},
+          warn);
+    } catch (IOException failure) {
+      warn.accept(failure);
     }
   }
 

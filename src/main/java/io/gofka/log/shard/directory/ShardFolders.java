@@ -270,18 +270,25 @@ public final class ShardFolders {
     }
   }
 
+  /**
+   * On the worker thread: frees a folder's name, and leaves the rest to {@link #deleteUnneeded}.
+   */
+  public void markDeleted(LogDirectory directory, String folder) throws IOException {
+    String deleted = LogDirectory.deleted(folder, uniqueIds.get());
+    directory.disk().rename(folder, deleted);
+    unneeded.add(new Renamed(directory, deleted));
+  }
+
   /** On the worker thread: frees the name of a folder that belongs to no replica of this broker. */
   public void setAside(LogDirectory directory, String folder) throws IOException {
     Disk disk = directory.disk();
     if (directory.topicIdOf(folder).filter(table.image()::wasDeleted).isPresent()
         || FolderSurvey.hasNoRecords(disk, folder)) {
-      String deleted = LogDirectory.deleted(folder, uniqueIds.get());
       LOG.info(
           "{} in {} is deleted: its topic was deleted, or it has no records",
           folder,
           directory.name());
-      disk.rename(folder, deleted);
-      unneeded.add(new Renamed(directory, deleted));
+      markDeleted(directory, folder);
       return;
     }
     String stray = LogDirectory.stray(folder, uniqueIds.get());

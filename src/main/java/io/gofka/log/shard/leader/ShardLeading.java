@@ -35,8 +35,7 @@ import org.slf4j.Logger;
  * that this broker leads, and answers requests that wait until records are committed, or deleted on
  * all replicas. {@link ShardPush} sends the records.
  *
- * <p>The records of a partition with a single replica are committed when they are written; none of
- * this delays them.
+ * <p>The records of a partition with a single replica are committed as soon as they are durable.
  */
 public final class ShardLeading {
   private static final Logger LOG = Loggers.of(ShardLeading.class);
@@ -185,7 +184,9 @@ public final class ShardLeading {
       return; // That role has ended since.
     }
     if (partition.hasSingleReplica()) {
-      commits.onReadable(partition, append.endOffset(), append.sizeBytes());
+      if (append.endOffset() <= partition.log().durableEndOffset()) {
+        commits.onReadable(partition, append.endOffset(), append.sizeBytes());
+      }
       return;
     }
     push.onAppended(partition, append);
@@ -210,14 +211,9 @@ public final class ShardLeading {
 
   /** More of the log is durable, or the log was replaced by one with the same records. */
   public void onLogChanged(ShardPartition partition) {
-    if (partition.led().isEmpty()) {
-      return;
-    }
-    if (partition.hasSingleReplica()) {
-      commits.onReadable(partition, partition.log().logEndOffset(), 0);
-    }
-    LedPartition led = partition.led().get();
-    perform(partition, led, led.replica().onAppended(loop.nowMs()));
+    partition
+        .led()
+        .ifPresent(led -> perform(partition, led, led.replica().onAppended(loop.nowMs())));
   }
 
   /**

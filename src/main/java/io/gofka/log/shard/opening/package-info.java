@@ -39,9 +39,10 @@
  *
  * <h2>Records that a power failure may have torn</h2>
  *
- * <p>The log ends at the damage. A replica keeps the cut bytes in a {@code .damaged} file, and
- * elections don't count its log as whole. A partition's only replica sets the intact batches behind
- * the damage aside.
+ * <p>The log ends at the damage. Usually the journal has the acknowledged records from there on, so
+ * the cut bytes are dropped. Otherwise a replica keeps them in a {@code .damaged} file, and
+ * elections don't count its log as whole. A partition's only replica then sets the intact batches
+ * behind the damage aside.
  *
  * <p>The same holds after a kill for an unsynced batch whose length is too large, and whose CRC is
  * wrong too. If no intact batch follows, nothing tells that batch from an unfinished write.

@@ -1,10 +1,14 @@
 package io.gofka.log.shard.query;
 
+import io.gofka.log.disk.DiskPace;
+import io.gofka.log.disk.SyncWaits;
+import io.gofka.log.journal.Journal;
 import io.gofka.log.message.MeasureLogs;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.append.ShardWrites;
@@ -19,6 +23,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Adds up the partitions of a shard for one {@link MeasureLogs}. */
@@ -29,6 +34,8 @@ public final class ShardMeasurement {
   private final ShardWrites writes;
   private final ShardDirectories directories;
   private final ShardReplication replication;
+  private final DiskPace pace;
+  private final Map<String, Journal> journals;
   private final Map<String, Sum> byDirectory = new HashMap<>();
   private final Sum withoutFolder = new Sum();
   private ReplicaMeasures replicas = ReplicaMeasures.NONE;
@@ -39,13 +46,17 @@ public final class ShardMeasurement {
       ShardLeading leading,
       ShardWrites writes,
       ShardDirectories directories,
-      ShardReplication replication) {
+      ShardReplication replication,
+      DiskPace pace,
+      Map<String, Journal> journals) {
     this.table = table;
     this.loop = loop;
     this.leading = leading;
     this.writes = writes;
     this.directories = directories;
     this.replication = replication;
+    this.pace = pace;
+    this.journals = journals;
   }
 
   public void start(MeasureLogs request, Consumer<LogMeasures> reply) {
@@ -70,13 +81,15 @@ public final class ShardMeasurement {
   private LogMeasures result() {
     List<DirectoryMeasures> measured = new ArrayList<>();
     for (LogDirectory directory : directories.all()) {
-      measured.add(in(directory).of(directory.name(), !directories.isUsable(directory)));
+      measured.add(
+          in(directory)
+              .of(directory.name(), !directories.isUsable(directory), syncs(directory.name())));
     }
     // Partitions whose folder was not found may be in any of the offline directories; they are
     // counted once.
     Sum missing = withoutFolder;
     for (String name : directories.offline().keySet()) {
-      measured.add(missing.of(name, true));
+      measured.add(missing.of(name, true, SyncMeasures.NONE));
       missing = new Sum();
     }
     return new LogMeasures(
@@ -85,6 +98,17 @@ public final class ShardMeasurement {
         writes.longestWaitMs(),
         leading.appendedBytes(),
         replicas.plus(replication.measureTransfers()));
+  }
+
+  private SyncMeasures syncs(String directory) {
+    SyncWaits waits = pace.syncWaits(directory);
+    Optional<Journal> journal = Optional.ofNullable(journals.get(directory));
+    return new SyncMeasures(
+        waits.totals(SyncWaits.Target.JOURNAL),
+        waits.totals(SyncWaits.Target.SEGMENT),
+        waits.slowMeanMs(loop.nowMs()),
+        journal.map(Journal::sizeBytes).orElse(0L),
+        journal.filter(it -> it.found().isDamaged()).isPresent());
   }
 
   private static final class Sum {
@@ -98,12 +122,12 @@ public final class ShardMeasurement {
       }
     }
 
-    DirectoryMeasures of(String path, boolean offline) {
+    DirectoryMeasures of(String path, boolean offline, SyncMeasures syncs) {
       Map<Condition, Integer> partitions = new EnumMap<>(Condition.class);
       for (Condition condition : Condition.values()) {
         partitions.put(condition, counts.getOrDefault(condition, new int[1])[0]);
       }
-      return new DirectoryMeasures(path, offline, partitions, sizeBytes);
+      return new DirectoryMeasures(path, offline, partitions, sizeBytes, syncs);
     }
 
     private static Condition condition(LogState state) {

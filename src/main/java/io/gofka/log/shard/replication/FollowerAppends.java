@@ -41,9 +41,9 @@ public final class FollowerAppends {
    * begun in the log.
    *
    * @param followed the role in which the records were received
-   * @param pushes written and synced together, see {@link FollowedPartition#takePushesWith}
+   * @param pushes written together, see {@link FollowedPartition#takePushesWith}
    * @param fromOffset where the log has to end so that they continue it
-   * @param done called with whether all records are in the log, as durable as the topic requires
+   * @param done called with whether all records are in the log
    * @throws ApiException CORRUPT_MESSAGE, OFFSET_OUT_OF_RANGE when the records are invalid; nothing
    *     is written then
    */

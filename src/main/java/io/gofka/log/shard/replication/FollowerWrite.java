@@ -3,7 +3,6 @@ package io.gofka.log.shard.replication;
 import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogWrite;
 import io.gofka.log.partition.PartitionLog;
-import java.util.Optional;
 
 /**
  * Batches of a leader that are being written to a follower's log.
@@ -13,18 +12,8 @@ import java.util.Optional;
  * @param failed called when they are not, and will not be
  */
 record FollowerWrite(
-    PartitionLog log, LogAppend pending, long timestampMs, Runnable written, Runnable failed)
+    PartitionLog log, LogAppend append, long timestampMs, Runnable written, Runnable failed)
     implements LogWrite {
-  @Override
-  public Optional<LogAppend> append() {
-    return Optional.of(pending);
-  }
-
-  @Override
-  public boolean mustSync() {
-    return log.durability().mustSync(pending.endOffset());
-  }
-
   @Override
   public void onWritten() {
     written.run();
@@ -32,7 +21,7 @@ record FollowerWrite(
 
   @Override
   public void onFailed() {
-    pending.close();
+    append.close();
     failed.run();
   }
 

@@ -11,6 +11,7 @@ import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.TruncationCheck;
 import io.gofka.log.shard.append.ShardAppends;
+import io.gofka.log.shard.append.ShardSyncs;
 import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.directory.ShardFolders;
 import io.gofka.log.shard.directory.ShardMoves;
@@ -40,6 +41,7 @@ public final class LogTruncations {
   private final ShardFailures failures;
   private final Supplier<UUID> uniqueIds;
   private final ShardAppends appends;
+  private final ShardSyncs syncs;
   private final SegmentHolds holds;
   private final ShardFolders folders;
   private final ShardSetAside setAside;
@@ -52,6 +54,7 @@ public final class LogTruncations {
       ShardFailures failures,
       Supplier<UUID> uniqueIds,
       ShardAppends appends,
+      ShardSyncs syncs,
       SegmentHolds holds,
       ShardFolders folders,
       ShardSetAside setAside,
@@ -62,6 +65,7 @@ public final class LogTruncations {
     this.failures = failures;
     this.uniqueIds = uniqueIds;
     this.appends = appends;
+    this.syncs = syncs;
     this.holds = holds;
     this.folders = folders;
     this.setAside = setAside;
@@ -316,6 +320,7 @@ public final class LogTruncations {
             forgetDiskTasks(partition, log);
             partition.replaceLog(left);
             failures.onOpened(partition);
+            syncs.maybeSync(partition);
           }
           goOn(partition, done, true);
         },

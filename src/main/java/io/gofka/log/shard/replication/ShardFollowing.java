@@ -17,7 +17,6 @@ import io.gofka.log.shard.table.FollowedPartition.Adopt;
 import io.gofka.log.shard.table.FollowedPartition.Append;
 import io.gofka.log.shard.table.FollowedPartition.ReplicateAgain;
 import io.gofka.log.shard.table.FollowedPartition.Step;
-import io.gofka.log.shard.table.FollowedPartition.Sync;
 import io.gofka.log.shard.table.FollowedPartition.TruncateFullyAndStartAt;
 import io.gofka.log.shard.table.FollowedPartition.TruncateTo;
 import io.gofka.log.shard.table.PartitionTable;
@@ -48,8 +47,8 @@ import org.slf4j.Logger;
 /**
  * The follower side of a shard: carries out the decisions of {@link FollowerReplica} for the
  * partitions that this broker replicates from their leaders. Steps that change a log are done one
- * at a time, but waiting pushes share a write and a sync. Messages to a leader are sent together at
- * the end of each event.
+ * at a time, but waiting pushes share a write. Messages to a leader are sent together at the end of
+ * each event.
  */
 public final class ShardFollowing {
   private static final Logger LOG = Loggers.of(ShardFollowing.class);
@@ -245,6 +244,19 @@ public final class ShardFollowing {
     flush();
   }
 
+  /** More of the log is durable. */
+  void onDurable(ShardPartition partition) {
+    Optional<FollowedPartition> followed = partition.followed();
+    // A throttled step acknowledges at its end.
+    if (followed.isEmpty() || (followed.get().isUnderWay() && isThrottled(partition))) {
+      return;
+    }
+    if (outgoing.isEmpty()) {
+      loop.soon(this::flush); // A block of the journal has records of many partitions.
+    }
+    perform(partition, followed.get(), followed.get().replica().onDurable(loop.nowMs()));
+  }
+
   private void tick(ShardPartition partition, FollowedPartition followed) {
     if (isCurrent(partition, followed)) {
       perform(partition, followed, followed.replica().onTick(loop.nowMs()));
@@ -275,7 +287,6 @@ public final class ShardFollowing {
           queuedBytes += append.pushed().records().readableBytes();
           followed.steps().add(new Append(append.pushed()));
         }
-        case FollowerReplica.Sync _ -> followed.steps().add(new Sync());
         case FollowerReplica.TruncateTo cut ->
             followed.steps().add(new TruncateTo(cut.offset(), cut.belowHighWatermark()));
         case FollowerReplica.TruncateFullyAndStartAt start -> {
@@ -347,11 +358,7 @@ public final class ShardFollowing {
     PartitionLog log = partition.log();
     long offset = Math.min(logStartOffset, log.highWatermark());
     try {
-      if (!partition.writers().areClients()) {
-        log.syncAndDeleteBefore(offset);
-      } else {
-        log.deleteBefore(offset);
-      }
+      log.syncAndDeleteBefore(offset);
       work.runDiskTasks(partition);
     } catch (IOException failure) {
       failures.onFailure(partition, failure);
@@ -415,7 +422,6 @@ public final class ShardFollowing {
       followed.underWay(true);
       switch (next) {
         case Append append -> begin(partition, followed, append.pushed());
-        case Sync _ -> sync(partition, followed);
         case TruncateTo cut -> truncate(partition, followed, cut);
         case Adopt adopt ->
             adoptions.adopt(
@@ -599,21 +605,9 @@ public final class ShardFollowing {
         && !partition.image().isr().contains(brokerId);
   }
 
-  private void sync(ShardPartition partition, FollowedPartition followed) {
-    Runnable ended = () -> ended(partition, followed, Ended.SYNCED);
-    try {
-      work.doInOrder(partition, partition.log().flush(), ended, ended);
-    } catch (IOException failure) {
-      failures.onFailure(partition, failure);
-      ended.run();
-    }
-  }
-
   /** The result of a step that has appended nothing. */
   private enum Ended {
     NOT_APPENDED,
-    /** Successful or not; the log's durable end offset shows which. */
-    SYNCED,
     /** Successful or not; the log shows which. */
     TRUNCATED
   }
@@ -626,7 +620,6 @@ public final class ShardFollowing {
     FollowerReplica replica = followed.replica();
     long nowMs = loop.nowMs();
     switch (how) {
-      case SYNCED -> perform(partition, followed, replica.onSynced(nowMs));
       case TRUNCATED -> perform(partition, followed, replica.onTruncated(nowMs));
       case NOT_APPENDED -> {
         forgetSteps(followed);

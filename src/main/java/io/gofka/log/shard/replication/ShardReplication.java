@@ -10,17 +10,15 @@ import io.gofka.log.replica.FollowerMessage.Follow;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeadershipClaim;
 import io.gofka.log.replica.StreamChanged;
+import io.gofka.log.shard.append.ShardSyncs;
 import io.gofka.log.shard.directory.ShardSetAside;
 import io.gofka.log.shard.leader.ShardLeading;
 import io.gofka.log.shard.table.LedPartition;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
-import io.gofka.log.shard.work.ShardFailures;
-import io.gofka.log.shard.work.ShardWork;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +36,7 @@ import java.util.SortedSet;
 public final class ShardReplication {
   private final PartitionTable table;
   private final Loop loop;
-  private final ShardWork work;
-  private final ShardFailures failures;
+  private final ShardSyncs syncs;
   private final ShardLeading leading;
   private final ShardSetAside setAside;
   private final ShardAdoptions adoptions;
@@ -53,8 +50,7 @@ public final class ShardReplication {
   public ShardReplication(
       PartitionTable table,
       Loop loop,
-      ShardWork work,
-      ShardFailures failures,
+      ShardSyncs syncs,
       ShardLeading leading,
       ShardSetAside setAside,
       ShardAdoptions adoptions,
@@ -62,8 +58,7 @@ public final class ShardReplication {
       ReplicaSettings settings) {
     this.table = table;
     this.loop = loop;
-    this.work = work;
-    this.failures = failures;
+    this.syncs = syncs;
     this.leading = leading;
     this.setAside = setAside;
     this.adoptions = adoptions;
@@ -198,26 +193,9 @@ public final class ShardReplication {
                 update(partition); // Another write has started meanwhile.
               } else {
                 assume(partition);
-                maybeSync(partition);
+                syncs.maybeSync(partition);
               }
             });
-  }
-
-  /**
-   * Syncs what was written before the topic required that. Those records can't be committed until
-   * then, and no later append may come to sync them.
-   */
-  private void maybeSync(ShardPartition partition) {
-    if (partition.state() != LogState.SERVING
-        || !partition.config().fsync()
-        || partition.log().flushedOffset() >= partition.log().logEndOffset()) {
-      return;
-    }
-    try {
-      work.doInOrder(partition, partition.log().flush(), () -> onLogChanged(partition), () -> {});
-    } catch (IOException failure) {
-      failures.onFailure(partition, failure);
-    }
   }
 
   private void assume(ShardPartition partition) {
@@ -246,9 +224,10 @@ public final class ShardReplication {
     following.resign(partition);
   }
 
-  /** The partition's log was replaced by one with the same records, or more of it is valid. */
+  /** More of the partition's log is durable. */
   public void onLogChanged(ShardPartition partition) {
     leading.onLogChanged(partition);
+    following.onDurable(partition);
   }
 
   // ---- messages of other brokers

@@ -212,7 +212,9 @@ public final class ShardReports {
   private static boolean isChanging(ShardPartition partition) {
     return partition.state() == LogState.OPENING
         || partition.appends().isWriting()
-        || partition.isBeingTruncated();
+        || partition.isBeingTruncated()
+        || (partition.state().isWhole()
+            && partition.log().durableEndOffset() < partition.log().logEndOffset());
   }
 
   private ReplicaLogReport report(ShardPartition partition, int maxEpochs) {

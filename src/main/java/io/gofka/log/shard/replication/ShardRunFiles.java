@@ -17,6 +17,7 @@ import io.gofka.log.report.RunFile.Replica;
 import io.gofka.log.report.RunFile.State;
 import io.gofka.log.report.StartCheck;
 import io.gofka.log.report.StartCheck.Verdict;
+import io.gofka.log.shard.append.ShardJournals;
 import io.gofka.log.shard.directory.ShardDirectories;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
@@ -52,6 +53,7 @@ public final class ShardRunFiles {
   private final ShardWork work;
   private final ShardFailures failures;
   private final ShardDirectories directories;
+  private final ShardJournals journals;
   private final ShardWatermarks watermarks;
   private final UnopenedLogs unopened;
   private final ShardReports reports;
@@ -64,7 +66,7 @@ public final class ShardRunFiles {
   /** For each log that syncs its records, the end offset from which it has done so. */
   private final Map<ShardPartition, Long> syncedFrom = new HashMap<>();
 
-  /** Logs that go on syncing against their settings, until no file says SYNCED. */
+  /** Logs that go on syncing against their settings, until no file says that they do. */
   private final Set<ShardPartition> revoked = new LinkedHashSet<>();
 
   /** A {@link LogFiles#UNREPORTED_CUT}. */
@@ -89,6 +91,7 @@ public final class ShardRunFiles {
       ShardWork work,
       ShardFailures failures,
       ShardDirectories directories,
+      ShardJournals journals,
       ShardWatermarks watermarks,
       UnopenedLogs unopened,
       ShardReports reports,
@@ -100,6 +103,7 @@ public final class ShardRunFiles {
     this.work = work;
     this.failures = failures;
     this.directories = directories;
+    this.journals = journals;
     this.watermarks = watermarks;
     this.unopened = unopened;
     this.reports = reports;
@@ -238,7 +242,9 @@ public final class ShardRunFiles {
             log.logEndOffset(),
             partition.log().lastBatchEpoch(),
             watermarks.storedAtStart(partition),
-            partition.log().durability().hasUnreportedCut());
+            partition.log().durability().hasUnreportedCut(),
+            journals.found(partition.directory()).isWhole()
+                && !partition.log().durability().lacksJournaledRecords());
     Verdict verdict =
         check.judge(
             partition.id(),
@@ -425,8 +431,10 @@ public final class ShardRunFiles {
     boolean synced =
         partition.config().syncsEachRecord()
             && !revoked.contains(partition)
-            && log.flushedOffset() >= syncedFrom.merge(partition, writtenEnd, Math::min);
+            && log.durability().durableOffset()
+                >= syncedFrom.merge(partition, writtenEnd, Math::min);
     int lastEpoch = highWatermark == log.logEndOffset() ? log.lastBatchEpoch() : -1;
-    return new Replica(synced ? State.SYNCED : State.CACHED, highWatermark, lastEpoch);
+    State durable = journals.hasJournal(partition.directory()) ? State.JOURNALED : State.SYNCED;
+    return new Replica(synced ? durable : State.CACHED, highWatermark, lastEpoch);
   }
 }

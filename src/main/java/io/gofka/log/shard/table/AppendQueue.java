@@ -1,8 +1,11 @@
 package io.gofka.log.shard.table;
 
+import io.gofka.log.partition.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The appends of one partition that are waiting to be written, in order of arrival. At most one
@@ -12,12 +15,38 @@ public final class AppendQueue {
   /** Appends that may wait; further ones are refused. */
   public static final int MAX_WAITING = 10_000;
 
+  /**
+   * An append that is in the log, and waits until it is durable.
+   *
+   * @param led the role in which its offsets were assigned
+   */
+  public record Unsynced(PartitionLog log, Optional<LedPartition> led, Parked parked) {}
+
+  private final Deque<Unsynced> unsynced = new ArrayDeque<>(0);
   private final ArrayDeque<QueuedAppend> waiting = new ArrayDeque<>(0);
   private List<Runnable> afterWriting = List.of();
   private boolean writing;
+  private long bytesToSync;
 
   public boolean isFull() {
-    return waiting.size() >= MAX_WAITING;
+    return waiting.size() + unsynced.size() >= MAX_WAITING;
+  }
+
+  /** In the order of their arrival. */
+  public Deque<Unsynced> unsynced() {
+    return unsynced;
+  }
+
+  /** An append is in the log, and waits for a sync of the segment. */
+  public void addBytesToSync(int sizeBytes) {
+    bytesToSync += sizeBytes;
+  }
+
+  /** The size of the appends that wait for the sync that begins now. */
+  public long takeBytesToSync() {
+    long taken = bytesToSync;
+    bytesToSync = 0;
+    return taken;
   }
 
   public void add(QueuedAppend append) {

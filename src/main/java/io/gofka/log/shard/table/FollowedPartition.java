@@ -30,9 +30,6 @@ public final class FollowedPartition {
   /** Append these records; they are retained until then. */
   public record Append(Pushed pushed) implements Step {}
 
-  /** Make the whole log durable. */
-  public record Sync() implements Step {}
-
   public record TruncateTo(long offset, boolean belowHighWatermark) implements Step {}
 
   public record TruncateFullyAndStartAt(long offset) implements Step {}

@@ -35,7 +35,7 @@ record PartitionReplicaLog(ShardPartition partition) implements ReplicaLog {
 
   @Override
   public long durableEndOffset() {
-    return log().config().fsync() ? log().flushedOffset() : log().logEndOffset();
+    return log().durableEndOffset();
   }
 
   @Override

@@ -120,7 +120,7 @@ public final class ShardFailures {
   }
 
   /** A successful sync may have met damage. */
-  void onDiskTasksDone(ShardPartition partition) {
+  public void onDiskTasksDone(ShardPartition partition) {
     PartitionLog log = partition.log();
     log.durability()
         .takeTailDamage()

@@ -36,6 +36,16 @@ public record ShardPools(Pool ordered, Pool reads, Pool writes) {
         Pool.parallel(name + "-writes", WRITE_THREADS));
   }
 
+  /** Syncs the segments of a log directory, which must delay neither writes nor other disks. */
+  public static Pool syncs(int shard, String directory) {
+    return Pool.parallel("log-shard-" + shard + "-syncs-" + directory, WRITE_THREADS);
+  }
+
+  /** Waits for a log directory's journal, which the syncs of segments must not delay. */
+  public static Pool journal(int shard, String directory) {
+    return Pool.parallel("log-shard-" + shard + "-journal-" + directory, 1);
+  }
+
   /** Compacts logs. */
   public static Pool cleaner(int threads) {
     return Pool.resizable("log-cleaner", threads);

@@ -6,6 +6,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.table.DiskTaskQueue;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,8 +272,13 @@ public final class ShardWork {
 
   /** The same for writes, which don't wait for each other. */
   public <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
+    in(pools.writes(), work, done, otherwise);
+  }
+
+  /** The same in any pool. */
+  public <T> void in(Pool pool, Callable<T> work, Consumer<T> done, Consumer<Throwable> otherwise) {
     underWay++;
-    loop.work(pools.writes(), work, counted(done), counted(otherwise));
+    loop.work(pool, work, counted(done), counted(otherwise));
   }
 
   /**

@@ -4,6 +4,8 @@ import io.gofka.common.Counts;
 import io.gofka.common.DiskHealth;
 import io.gofka.common.ShellCommand;
 import io.gofka.common.Words;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.SyncTrouble;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedDirectory;
 import io.gofka.protocol.message.DescribeNodesResponse.DescribedNode;
 import io.gofka.tools.aside.BrokerFolder;
@@ -65,6 +67,7 @@ public final class DiskChecks {
       for (DescribedDirectory directory : node.directories()) {
         String place = placeOf(node, directory);
         judgeHealth(place, DiskHealth.of(directory.diskHealth()), verdict);
+        judgeSyncs(place, directory, verdict);
         if (directory.totalBytes() <= 0) {
           verdict.gap("The free space of " + place + " is unknown.");
         }
@@ -171,6 +174,26 @@ public final class DiskChecks {
           "Check the device, its connection and the kernel's log, or take load off the disk. The node needs no restart.");
     } else if (health == DiskHealth.RECOVERING) {
       verdict.warn(Cause.DISK_STALLED, text, "Look for the cause in the kernel's log.");
+    }
+  }
+
+  private static void judgeSyncs(String place, DescribedDirectory directory, Verdict verdict) {
+    SyncTrouble trouble =
+        GofkaField.SYNC_TROUBLE.in(directory.unknownTaggedFields()).orElse(SyncTrouble.NONE);
+    boolean isExplained = DiskHealth.of(directory.diskHealth()).isStalledOrRecovering();
+    if (trouble.slowMeanMs() > 0 && !isExplained) {
+      verdict.warn(
+          Cause.DISK_TOO_SLOW,
+          "The disk of %s is too slow for its load: for most of the last minute, appends have waited %s ms on average for a sync."
+              .formatted(place, trouble.slowMeanMs()),
+          "Give the disk more IOPS or throughput, or move partitions to other disks or brokers. Topics that may lose acknowledged records in a power failure can use gofka.durability=os.");
+    }
+    if (trouble.wasJournalDamaged()) {
+      verdict.warn(
+          Cause.JOURNAL_DAMAGED,
+          "The node's start found the journal of %s damaged, or a file of it missing. After a power failure, partitions without another replica may lack acknowledged records."
+              .formatted(place),
+          "Check the disk, and that nothing deletes the journal's files. Keep the *.damaged files: they have the records that couldn't be restored. The node's next start ends this warning.");
     }
   }
 

@@ -106,7 +106,7 @@ class AppendTurnsTest {
     }
     host.endTurn();
     assertTrue(answers.stream().allMatch(Inbox::isEmpty), "the loop writes nothing");
-    assertEquals(ShardWrites.MAX_OPENED_ON_LOOP + 1, host.writes());
+    assertEquals(1, host.writes());
     host.runAll();
     answers.forEach(inbox -> assertEquals(0, inbox.only().baseOffset()));
   }

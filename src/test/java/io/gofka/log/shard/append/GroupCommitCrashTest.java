@@ -37,7 +37,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The power goes at every single call of the disk in turn, before it and after it, and takes what
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.Test;
  * <p>A failing run is named by seed and call.
  */
 class GroupCommitCrashTest {
-  private static final Seeds SEEDS = Seeds.of(1, 1, 20);
+  private static final Seeds SEEDS = Seeds.of(1, 1, 20).sharedBy(2);
   private static final int PRODUCERS = 4;
   private static final int IN_FLIGHT = 5;
   private static final int BATCHES_OF_EACH = 8;
@@ -84,26 +85,28 @@ class GroupCommitCrashTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {ShardFixture.NO_JOURNAL, ShardFixture.SMALL_JOURNAL})
   @InCi
-  void whatIsAcknowledgedIsThereWheneverThePowerGoes() throws IOException {
+  void whatIsAcknowledgedIsThereWheneverThePowerGoes(int journalBytes) throws IOException {
     for (long seed : SEEDS) {
-      int calls = run(seed, NEVER);
+      int calls = run(seed, journalBytes, NEVER);
       assertTrue(calls > 50, "the run has only " + calls + " calls of the disk");
       for (int call = 0; call < 2 * calls; call++) {
-        run(seed, call);
+        run(seed, journalBytes, call);
       }
     }
   }
 
   /** The calls of the disk in a run; with a crash at call 2n before and 2n+1 after the n-th. */
-  private static int run(long seed, int crashAt) throws IOException {
+  private static int run(long seed, int journalBytes, int crashAt) throws IOException {
     try {
       Run run = new Run(seed, crashAt);
+      run.fixture.withJournals(journalBytes);
       run.run();
       return run.disk.operations();
     } catch (AssertionError | RuntimeException failure) {
-      throw new AssertionError("run(" + seed + ", " + crashAt + ")", failure);
+      throw new AssertionError("run(" + seed + ", " + journalBytes + ", " + crashAt + ")", failure);
     }
   }
 
@@ -168,7 +171,7 @@ class GroupCommitCrashTest {
 
     private void step() {
       Client client = clients.get(random.nextInt(clients.size()));
-      switch (random.nextInt(6)) {
+      switch (random.nextInt(7)) {
         case 0, 1, 2 -> {
           if (client.inFlight() < IN_FLIGHT && client.nextSequence < BATCHES_OF_EACH) {
             send(client, client.nextSequence++);
@@ -182,6 +185,11 @@ class GroupCommitCrashTest {
         case 4 -> {
           if (host.orderedWork() > 0) {
             host.runOrdered();
+          }
+        }
+        case 5 -> {
+          if (host.hasWorkBeside()) {
+            host.runBeside();
           }
         }
         default -> {

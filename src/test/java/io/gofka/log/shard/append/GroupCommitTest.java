@@ -32,7 +32,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Appends that are synced together: which ones, when they succeed, and how they are answered. */
+/**
+ * Appends that share a sync of their segment, as in a log directory whose journal takes no entries:
+ * which ones, when they succeed, and how they are answered.
+ */
 class GroupCommitTest {
   private static final int BROKER = ShardFixture.BROKER;
   private static final long NOW = ManualShardHost.NOW;
@@ -117,13 +120,13 @@ class GroupCommitTest {
       others.add(append("b" + i));
     }
     assertEquals(1, host.writes());
+    calls.forget();
     host.runWrite();
     assertAt(0, first);
     assertTrue(others.stream().allMatch(List::isEmpty), "answered before its sync");
     assertEquals(1, host.writes());
-    calls.forget();
     host.runWrite();
-    assertEquals(List.of("write of 50", "sync"), calls.made());
+    assertEquals(List.of("sync", "write of 50", "sync"), calls.made());
     for (int i = 0; i < others.size(); i++) {
       assertAt(1 + i, others.get(i));
     }
@@ -132,17 +135,19 @@ class GroupCommitTest {
   }
 
   @Test
-  void nothingIsReadableBeforeItsSync() throws IOException {
+  void recordIsInTheLogBeforeItsSyncButNeitherAcknowledgedNorReadable() throws IOException {
     start(FSYNC);
-    append("a");
+    List<AppendResult> answer = append("a");
+    assertEquals(1, log().logEndOffset());
     assertEquals(0, log().highWatermark());
-    assertEquals(0, log().logEndOffset());
+    assertEquals(List.of(), answer);
     host.runWrite();
+    assertAt(0, answer);
     assertEquals(1, log().highWatermark());
   }
 
   @Test
-  void withoutTheSettingNobodyWaits() throws IOException {
+  void withOsNobodyWaits() throws IOException {
     start(Map.of());
     calls.forget();
     assertAt(0, append("a"));
@@ -166,9 +171,8 @@ class GroupCommitTest {
 
   @Test
   void syncOfANewSegmentCoversTheOneBefore() throws IOException {
-    start(Map.of("internal.segment.bytes", "150"));
+    start(Map.of("internal.segment.bytes", "150", "flush.messages", "2"));
     assertAt(0, append("in the first segment"));
-    change(topic, Map.of("internal.segment.bytes", "150", "gofka.durability", "fsync"));
     List<AppendResult> second = append("in the second one");
     calls.forget();
     host.runWrite(); // The tasks of the roll, which sync the first one as well, have not run.
@@ -186,10 +190,10 @@ class GroupCommitTest {
     List<AppendResult> three = produced(3);
     List<AppendResult> two = produced(2);
     List<AppendResult> other = append("other");
-    host.runWrite();
     calls.forget();
     host.runWrite();
-    assertEquals(List.of("write of 2", "sync"), calls.made());
+    assertEquals(List.of("sync", "write of 2"), calls.made());
+    host.runWrite();
     assertAt(1, zero);
     assertAt(2, one);
     host.runAll();
@@ -242,7 +246,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void failedSyncRefusesTheWholeGroupAndNothingOfItCounts() throws IOException {
+  void failedSyncLeavesTheOutcomeOpenAndItsRecordsUnreadable() throws IOException {
     start(FSYNC);
     append("first");
     host.runAll();
@@ -252,9 +256,8 @@ class GroupCommitTest {
     host.runWrite();
     host.endTurn();
     assertRefused(ErrorCode.KAFKA_STORAGE_ERROR, waiting);
-    host.runWrite(); // Takes it back, which can't be made durable either.
     assertRefused(ErrorCode.REQUEST_TIMED_OUT, under);
-    assertEquals(1, log().logEndOffset());
+    assertEquals(2, log().logEndOffset());
     assertEquals(1, log().highWatermark());
   }
 

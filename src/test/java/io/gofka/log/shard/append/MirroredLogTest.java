@@ -809,7 +809,7 @@ class MirroredLogTest {
 
   @Test
   void endingAbortsATransactionThatIsStillBeingWritten() {
-    cluster.configure("t", Map.of("flush.messages", "1"));
+    leader().disk().syncing(true); // So a worker writes.
     send(1, 0, inTransaction(0, 7));
     leader().host().endTurn();
     assertEquals(0, leader().log(partition).logEndOffset());

@@ -1,6 +1,7 @@
 package io.gofka.log.shard.append;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -55,7 +56,7 @@ class RefusedRecordsTest {
   }
 
   @Test
-  void batchWhoseSyncHasFailedIsGoneAfterALossOfPower() throws IOException {
+  void afterALossOfPowerOnlyATimeOutLeavesOpenWhetherTheBatchIsThere() throws IOException {
     for (int operation = 1; operation <= 5; operation++) {
       for (long seed = 0; seed < 20; seed++) {
         new RefusedRecordsTest().losePowerAfterFailureOf(operation, new Random(seed));
@@ -72,11 +73,15 @@ class RefusedRecordsTest {
     disk.heal();
     fixture.start();
     List<String> after = fixture.records(partition);
-    if (error == ErrorCode.KAFKA_STORAGE_ERROR) {
-      assertEquals(KEPT, after, "after a failure of operation " + operation);
-    } else {
-      assertEquals(ErrorCode.NONE, error);
-      assertEquals(List.of("0=kept", "1=refused"), after);
+    List<String> both = List.of("0=kept", "1=refused");
+    String when = "after a failure of operation " + operation;
+    switch (error) {
+      case KAFKA_STORAGE_ERROR -> assertEquals(KEPT, after, when);
+      case REQUEST_TIMED_OUT -> assertTrue(after.equals(KEPT) || after.equals(both), when);
+      default -> {
+        assertEquals(ErrorCode.NONE, error);
+        assertEquals(both, after, when);
+      }
     }
   }
 

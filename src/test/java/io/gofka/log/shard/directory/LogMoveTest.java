@@ -19,6 +19,7 @@ import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.shard.ShardFixture;
 import io.gofka.log.shard.ShardRetries;
 import io.gofka.log.shard.work.ThrottledTransfer;
 import io.gofka.platform.config.BrokerConfig;
@@ -335,10 +336,12 @@ class LogMoveTest extends TwoDirectories {
   @InCi
   void crashAtAnyOperationOfAMoveLeavesOneWholeLog() throws IOException {
     for (boolean onTarget : List.of(true, false)) {
-      for (int k = 1; k < 90; k++) {
-        LogMoveTest run = new LogMoveTest();
-        run.start();
-        run.crashDuringMove(onTarget, k);
+      for (int journalBytes : List.of(ShardFixture.SMALL_JOURNAL, ShardFixture.LARGE_JOURNAL)) {
+        for (int k = 1; k < 90; k++) {
+          LogMoveTest run = new LogMoveTest();
+          run.start(journalBytes);
+          run.crashDuringMove(onTarget, k);
+        }
       }
     }
   }

@@ -118,6 +118,8 @@ class PartitionFoldersTest extends TwoDirectories {
   /** The number of records after a restart without the files, and without the owner's name. */
   private long recordsWithout(int leader, String... files) throws IOException {
     appendMany(0, 3);
+    shard.tidy(); // The recovery point writes the leader epochs.
+    host.runAll();
     memoryA.files(LogFiles.OWNER).forEach(memoryA::delete);
     for (String file : files) {
       memoryA.delete(FOLDER + file);
@@ -218,6 +220,7 @@ class PartitionFoldersTest extends TwoDirectories {
   @Test
   void logThatHasMovedBackIsNotTakenForItsOldCopy() throws IOException {
     List<String> values = appendMany(0, 20);
+    restart(); // Syncs the names of the segments, which the move would have to do.
     a.failSyncOfRoot();
     move("/b");
     finishMove();

@@ -15,6 +15,7 @@ import io.gofka.log.replica.LeaderMessage.Diverged;
 import io.gofka.log.shard.DivergingShards;
 import io.gofka.log.shard.ReplicatedShards;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.recovery.RecoveryPlanner;
@@ -47,7 +48,11 @@ class SetAsideTest {
   }
 
   private void start(Map<String, String> settings) throws IOException {
-    shards = new DivergingShards(settings);
+    use(new DivergingShards(settings));
+  }
+
+  private void use(DivergingShards started) {
+    shards = started;
     cluster = shards.cluster;
     one = shards.one;
   }
@@ -241,10 +246,17 @@ class SetAsideTest {
   })
   @InLongRuns
   void failureAtAnyStepLosesNoRecord(int offset, Fault fault, String crash) throws IOException {
+    for (int journalBytes : List.of(ShardFixture.SMALL_JOURNAL, ShardFixture.LARGE_JOURNAL)) {
+      failAtEachStep(offset, fault, crash, journalBytes);
+    }
+  }
+
+  private void failAtEachStep(int offset, Fault fault, String crash, int journalBytes)
+      throws IOException {
     int step = 0;
     do {
       stop();
-      start();
+      use(new DivergingShards(Map.of(), journalBytes));
       byte[] branch = shards.divergeAt(offset);
       shards.electUncleanly(2);
       shards.faults.fail(fault, ++step, true);

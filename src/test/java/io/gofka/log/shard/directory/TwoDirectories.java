@@ -42,6 +42,11 @@ abstract class TwoDirectories {
 
   @BeforeEach
   void start() throws IOException {
+    start(ShardFixture.LARGE_JOURNAL);
+  }
+
+  void start(int journalBytes) throws IOException {
+    fixture.withJournals(journalBytes);
     fixture.change(TOPIC, Map.of("internal.segment.bytes", "700", "gofka.durability", "fsync"));
     restart();
   }

@@ -10,6 +10,8 @@ import io.gofka.common.DiskHealth;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProtectionRule;
 import io.gofka.common.TopicPartition;
+import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.SyncTrouble;
 import io.gofka.protocol.message.DescribeDamageResponse;
 import io.gofka.protocol.message.DescribeDamageResponse.ListedRange;
 import io.gofka.protocol.message.DescribeDamageResponse.ListedReplica;
@@ -217,6 +219,16 @@ class ClusterChecksTest {
     assertEquals(
         "See the check of the disks: a controller can't vote while its disk hangs.",
         findings().get(0).remedy().orElseThrow());
+  }
+
+  @Test
+  void slowSyncsAreNamedUnlessAStallExplainsThem() {
+    var directory = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(90);
+    directory.unknownTaggedFields(GofkaField.SYNC_TROUBLE.of(new SyncTrouble(240, false)));
+    nodes.get(2).directories(List.of(directory));
+    assertProblems("WARNING DISK_TOO_SLOW");
+    directory.diskHealth(DiskHealth.RECOVERING.code());
+    assertProblems("WARNING DISK_STALLED");
   }
 
   private List<String> ofNodes() {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** {@code kill -9} under load, and clean stops. */
 class CrashIT {
   private static final int ROUNDS = Amount.rounds(2, 6);
-  private static final int FSYNC_ROUNDS = Amount.rounds(2, 4);
+  private static final int UNSYNCED_ROUNDS = Amount.rounds(2, 4);
 
   /** How often a recovery is killed, each time later. */
   private static final int RECOVERIES = Amount.of(2, 4);
@@ -43,16 +43,18 @@ class CrashIT {
           .with("log.segment.bytes", "1048576")
           .with("log.segment.delete.delay.ms", "1000");
 
+  private static final BrokerSettings UNSYNCED = SETTINGS.with("gofka.durability", "os");
+
   @Test
   void whatWasAcknowledgedOutlivesEveryKill() throws Exception {
     killUnderLoad(SETTINGS, ROUNDS);
   }
 
-  /** Offsets are committed under it, too: it is the default of this broker. */
+  /** Offsets are committed without a sync too, because the setting is the broker's. */
   @Test
   @InLongRuns
-  void whatWasAcknowledgedUnderFsyncOutlivesEveryKill() throws Exception {
-    killUnderLoad(SETTINGS.with("gofka.durability", "fsync"), FSYNC_ROUNDS);
+  void whatWasAcknowledgedWithoutSyncsOutlivesEveryKill() throws Exception {
+    killUnderLoad(UNSYNCED, UNSYNCED_ROUNDS);
   }
 
   private static void killUnderLoad(BrokerSettings settings, int rounds) throws Exception {
@@ -101,7 +103,7 @@ class CrashIT {
 
   /**
    * All logs have torn tails, and for each that recovery repairs it writes a line: by them it is
-   * seen to be at work when it is killed.
+   * seen to be at work when it is killed. A log with records in the journal would get no such line.
    */
   @Test
   @InLongRuns
@@ -109,7 +111,7 @@ class CrashIT {
   void killsInTheMiddleOfARecoveryLoseNothing() throws Exception {
     int partitions = 200;
     int perPartition = 20;
-    try (Broker broker = Broker.create(SETTINGS.with("num.partitions", "" + partitions))) {
+    try (Broker broker = Broker.create(UNSYNCED.with("num.partitions", "" + partitions))) {
       broker.start();
       try (var admin = KafkaClients.admin(broker.bootstrap());
           var producer = KafkaClients.producer(broker.bootstrap(), Map.of())) {

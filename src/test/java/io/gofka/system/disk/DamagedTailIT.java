@@ -62,6 +62,7 @@ class DamagedTailIT {
   void killedReplicasThatHaveEachLostAnotherSectorLoseNothing() throws Exception {
     var settings =
         BrokerSettings.ofCluster("damaged-tails", "128m")
+            .with("gofka.durability", "os")
             .allowingInLog("orders-0: can't be opened .* The log waits for a good copy");
     try (Cluster cluster = Cluster.combined(3, settings)) {
       cluster.start();
@@ -79,6 +80,7 @@ class DamagedTailIT {
   void replicasThatHaveLostTheSameBatchesGoOnWithTheLongestLog() throws Exception {
     var settings =
         BrokerSettings.ofCluster("lost-tails", "128m")
+            .with("gofka.durability", "os")
             .allowingInLog("orders-0: (can't be opened|a power failure or the disk has damaged)");
     try (Cluster cluster = Cluster.combined(3, settings)) {
       cluster.start();
@@ -111,6 +113,7 @@ class DamagedTailIT {
   void singleNodeLosesOnlyTheOffsetsThatAreGivenUp() throws Exception {
     var settings =
         BrokerSettings.named("damaged-tail")
+            .with("gofka.durability", "os")
             .allowingInLog("orders-0: (the disk has damaged|a repair has failed)");
     try (Broker node = Broker.create(settings)) {
       node.start();

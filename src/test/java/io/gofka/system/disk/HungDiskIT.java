@@ -98,7 +98,10 @@ class HungDiskIT {
     }
   }
 
-  /** With the durability "os", an event loop writes the records, so the stall blocks that loop. */
+  /**
+   * With the durability "os", an event loop writes the records, so the stall blocks that loop. With
+   * "fsync", these small records wait for a sync of the journal, not of their segment.
+   */
   @ParameterizedTest
   @CsvSource({
     "WRITES_HANG, *, os, false",
@@ -108,7 +111,7 @@ class HungDiskIT {
     "WRITES_TAKE_4_S, *, os, false",
     "WRITES_TAKE_4_S, *, os, true",
     "WRITES_HANG, */orders-0/*.log, os, false",
-    "SYNCS_HANG, */orders-0/*.log, fsync, true"
+    "SYNCS_HANG, */journal.*, fsync, true"
   })
   @Needs({Need.LINUX, Need.GCC, Need.CONFLUENT_PYTHON})
   void librdkafkaReachesANewLeaderWhileCallsStall(

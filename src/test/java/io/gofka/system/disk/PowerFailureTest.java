@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node in memory loses everything that it has not synced. */
+/** A node in memory with {@code gofka.durability=os} loses everything that it has not synced. */
 @InCi
 class PowerFailureTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -48,6 +48,7 @@ class PowerFailureTest {
 
   private static TestNode node(int processors) {
     return new TestNode(Machine.inMemory(new MovableClock(), processors, 64 << 20))
+        .with("kafka.gofka.durability", "os")
         .with("kafka.offsets.topic.num.partitions", 1)
         .with("kafka.transaction.state.log.num.partitions", 2)
         .with("kafka.share.coordinator.state.topic.num.partitions", 1)

@@ -25,7 +25,8 @@ import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Node 3 is stopped for a repair, and then the other nodes lose their power. With {@code
@@ -44,9 +45,12 @@ class RepairDayIT {
   private final Map<TopicPartition, List<String>> acknowledged = new LinkedHashMap<>();
   private String bootstrap;
 
-  @Test
-  void partitionsGetLeadersWithoutTheStoppedNode() throws Exception {
-    try (Cluster cluster = Cluster.combined(3, SETTINGS, Broker::create)) {
+  /** Only with "os" may the other nodes have lost records that node 3 has. */
+  @ParameterizedTest
+  @ValueSource(strings = {"fsync", "os"})
+  void partitionsGetLeadersWithoutTheStoppedNode(String durability) throws Exception {
+    BrokerSettings settings = SETTINGS.with("gofka.durability", durability);
+    try (Cluster cluster = Cluster.combined(3, settings, Broker::create)) {
       cluster.start();
       List<Broker> others = List.of(cluster.node(1), cluster.node(2));
       bootstrap = others.get(0).bootstrap() + "," + others.get(1).bootstrap();

@@ -32,9 +32,11 @@ class RunningCopyIT {
 
   @Test
   void oneCommandGivesUpTheMissingOffsetsOfAllTopicsAndKeepsTheRest() throws Exception {
+    // The second write of each log syncs its segment, and no journal can restore that write.
     var settings =
         BrokerSettings.named("running-copy")
-            .with("gofka.durability", "fsync")
+            .with("gofka.durability", "os")
+            .with("log.flush.interval.messages", "2")
             .with("offsets.topic.num.partitions", "1")
             .allowingInLog("can't be opened .* lack the synced .* `gofka scrub --give-up`");
     try (Broker node = Broker.create(settings)) {

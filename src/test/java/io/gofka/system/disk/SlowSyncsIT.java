@@ -43,7 +43,7 @@ class SlowSyncsIT {
   void recordsFlowAndTheOnlyReplicaStaysTheLeader(boolean atController, @TempDir Path folder)
       throws Exception {
     var calls = new StallingCalls(folder);
-    var settings = BrokerSettings.ofCluster("slow-syncs", "256m");
+    var settings = BrokerSettings.ofCluster("slow-syncs", "256m").with("gofka.durability", "os");
     try (Cluster cluster = Cluster.combined(3, settings, calls::node)) {
       cluster.start();
       int slow = atController ? cluster.activeController() : cluster.activeController() % 3 + 1;

@@ -93,7 +93,7 @@ class StalledDiskIT {
       bootstrap = broker.bootstrap();
       admin = KafkaClients.admin(bootstrap);
       createTopic(admin, "synced", 2, Map.of("gofka.durability", "fsync"));
-      createTopic(admin, "plain", 2, Map.of());
+      createTopic(admin, "plain", 2, Map.of("gofka.durability", "os"));
       producer = KafkaClients.producer(bootstrap, Map.of("linger.ms", "0"));
       start("consumer", this::consume);
       start("producer", this::produce);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class SharePowerFailureIT {
   private static final BrokerSettings NODE =
       ShareQueue.quick(BrokerSettings.named("share-power"))
+          .with("gofka.durability", "os")
           .with("offsets.topic.num.partitions", "1");
 
   @Test

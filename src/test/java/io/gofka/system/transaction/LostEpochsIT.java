@@ -35,7 +35,9 @@ class LostEpochsIT {
   private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);
 
   private static final BrokerSettings SETTINGS =
-      BrokerSettings.named("lost-epochs").with("transaction.state.log.num.partitions", "1");
+      BrokerSettings.named("lost-epochs")
+          .with("gofka.durability", "os")
+          .with("transaction.state.log.num.partitions", "1");
 
   @Test
   void newInstanceCommitsNoRecordOfTheOldInstanceEvenAfterACleanRestart() throws Exception {

@@ -16,7 +16,7 @@ import io.gofka.backup.store.Backup;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.copy.SimulatedSource;
 import io.gofka.protocol.record.RecordBatch;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hourly rounds that keep three days, in a folder of a machine whose clock jumps. */
+@InLongRuns
 class WrongClockTest {
   private static final int KEPT_HOURS = 72;
   private static final long YEAR_MS = 365 * DAY_MS;
@@ -73,7 +74,6 @@ class WrongClockTest {
 
   @ParameterizedTest
   @ValueSource(longs = {DAY_MS, YEAR_MS, -DAY_MS, -YEAR_MS})
-  @InCi
   void threeJumpsCostNoPoint(long jumpMs) {
     rounds(80);
     for (int jump = 0; jump < 3; jump++) {

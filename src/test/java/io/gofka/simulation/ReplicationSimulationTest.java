@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.simulation.ReplicationSimulation.Result;
 import io.gofka.support.Amount;
 import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -71,7 +72,7 @@ class ReplicationSimulationTest {
 
   @Test
   @Order(2)
-  @InCi
+  @InLongRuns
   void sameSeedIsTheSameRun() {
     LongStream.range(0, SEEDS_RUN_TWICE)
         .parallel()

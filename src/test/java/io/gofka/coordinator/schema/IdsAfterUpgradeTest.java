@@ -22,6 +22,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.RaiseSchemaIdCommand;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The leader of a {@code _schemas} whose ids are not in the metadata, as release 0.2.0 leaves it.
  */
+@InLongRuns
 class IdsAfterUpgradeTest {
   private final Vertx vertx = TestVertx.forTest();
   private final Bus bus = new Bus(vertx);

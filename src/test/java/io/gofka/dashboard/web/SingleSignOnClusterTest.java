@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.node.TestVertx;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.support.TestNode;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * two visualizers. The node without single sign-on is the only node that knows the visualizers.
  */
 @Needs(Need.IDENTITY_PROVIDER)
+@InLongRuns
 class SingleSignOnClusterTest {
   private static final String RENEWAL = "refresh_token";
   private static final String TOPICS = "dashboard.view.topics";

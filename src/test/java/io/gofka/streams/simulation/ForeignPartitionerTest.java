@@ -14,6 +14,7 @@ import io.gofka.streams.KeyedStream;
 import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.Within;
+import io.gofka.support.InLongRuns;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Producers that put keys into other partitions than the application would. */
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class ForeignPartitionerTest {
   private static final Topic<String, String> ROWS = Topic.ofStrings("rows");
   private static final Topic<String, String> IN = Topic.ofStrings("in");

@@ -30,7 +30,7 @@ import io.gofka.streams.Windows;
 import io.gofka.streams.task.TimeHeader;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Partitioning;
-import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -54,8 +54,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Which rows a stream sees. Keys are digits, and each value begins with a key. Maps that are
  * changed in the order of time tell the right rows.
  */
-@InCi
 @ExtendWith(QuietLogs.class)
+@InLongRuns
 class JoinOrderTest {
   private static final Seeds SEEDS = Seeds.of(1, 2, 50).sharedBy(34);
   private static final Codec<String> TEXT = Codec.string();

@@ -63,6 +63,7 @@ import org.junit.jupiter.api.Test;
  * What a controller and two brokers answer to administrators, where clients, tools and scripts go
  * by it: codes, and words in messages. With {@code -Dgofka.peer=kafka} Apache Kafka is asked.
  */
+@InLongRuns
 class AdminAnswersIT {
   private static final int CONTROLLER = 1;
   private static final int BROKER = Cluster.FIRST_BROKER_ID;
@@ -342,7 +343,6 @@ class AdminAnswersIT {
   // ---- settings of brokers that no broker knows
 
   @Test
-  @InLongRuns
   void settingsThatNobodyKnowsAreKeptAndShownAndStopNoStart() throws Exception {
     var broker = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(OTHER_BROKER));
     var all = new ConfigResource(ConfigResource.Type.BROKER, "");

@@ -61,6 +61,7 @@ class JarsIT {
   }
 
   @Test
+  @InLongRuns
   void jarForTestsAloneHasARegistryForAllLanguages() {
     var result = run("SchemaProject.java", Stream.of(BuiltJars.testing().toString()));
     assertEquals(

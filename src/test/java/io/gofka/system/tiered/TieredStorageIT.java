@@ -214,6 +214,7 @@ class TieredStorageIT {
   }
 
   @Test
+  @InLongRuns
   void topicOfALostClusterIsRestoredReadAndWritten() throws Exception {
     KafkaClients.createTopic(admin, "clicks", 2, ONLY_IN_THE_BUCKET);
     var lost = new TieredTopic("clicks", admin, bucket);

@@ -2,7 +2,6 @@ package io.gofka.log.shard.append;
 
 import io.gofka.common.Loggers;
 import io.gofka.log.journal.Journal;
-import io.gofka.log.journal.JournalChain;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
@@ -71,13 +70,15 @@ final class JournalCheckpoints {
     this.onSynced = onSynced;
   }
 
-  /** Begins the checkpoint of the start, which waits for the logs that are not replayed yet. */
+  /**
+   * Begins the checkpoint of the start, which waits for the logs that are not replayed yet. Even
+   * entries without batches count: they show that damage is no unfinished write.
+   */
   void start() {
     hasStarted = true;
     table.partitions().stream()
         .filter(each -> !each.isPlaced() || each.directoryName().equals(directory))
-        .filter(
-            each -> journal.found().chain(each.id()).filter(JournalChain::hasBatches).isPresent())
+        .filter(each -> journal.found().chain(each.id()).isPresent())
         .forEach(due::add);
     journal.join(number -> loop.soon(() -> begin(number)));
     checkAgeLater();

@@ -169,7 +169,8 @@ public final class ShardSyncs {
           && !partition.isGone()
           && !partition.led().equals(first.led())) {
         waiting.remove();
-        leading.park(partition, first.led(), first.parked()); // Refuses it, even if the disk hangs.
+        leading.park(
+            partition, first.led(), first.parked()); // Refuses it, even if the journal hangs.
       } else if (first.log().durability().isSubmitted(endOffset)
           || (partition.state().isWhole() && partition.log() == first.log())) {
         return;

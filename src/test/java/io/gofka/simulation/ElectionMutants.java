@@ -41,8 +41,18 @@ final class ElectionMutants {
         new Mutant(
             "election: an intact log may end before a high watermark",
             ELECTION,
-            "candidates.get(id).endOffset() >= choice.chosen().highWatermark()",
+            "log.endOffset() >= choice.chosen().highWatermark()",
             "true"),
+        new Mutant(
+            "election: a winner that lacks an intact log's records is complete",
+            ELECTION,
+            "log -> log.isPrefixOf(choice.chosen())",
+            "log -> true"),
+        new Mutant(
+            "election: the winner of an unclean election is complete",
+            ELECTION,
+            "!startsOver && ",
+            ""),
         new Mutant(
             "election: an empty disk is a second log",
             ELECTION,

@@ -76,16 +76,25 @@ final class LogElectionShell {
             })
         .map(
             result -> {
-              var elected = result.reply().elected();
-              if (!elected.isEmpty()) {
-                LOG.warn(
-                    "The best available log leads {} without an in-sync replica, such as {}. Replicas set aside any records that this log lacks",
-                    Counts.of(elected.size(), "partition"),
-                    elected.get(0));
-              }
+              logElections(result.reply());
               result.reply().rethrowBug(); // The bus logs the bug.
               return new CommandResult<>(null, result.metadataOffset());
             });
+  }
+
+  private static void logElections(LogElections.Results results) {
+    if (!results.complete().isEmpty()) {
+      LOG.info(
+          "A complete log leads {} after a crash, such as {}",
+          Counts.of(results.complete().size(), "partition"),
+          results.complete().getFirst());
+    }
+    if (!results.doubtful().isEmpty()) {
+      LOG.warn(
+          "The best available log leads {} without an in-sync replica, such as {}. Replicas set aside any records that this log lacks",
+          Counts.of(results.doubtful().size(), "partition"),
+          results.doubtful().getFirst());
+    }
   }
 
   Future<CommandResult<ElectByLogsResponse>> elect(ElectByLogsRequest request) {

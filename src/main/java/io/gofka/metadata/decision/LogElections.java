@@ -55,10 +55,15 @@ public final class LogElections {
   /**
    * What a report has led to.
    *
-   * @param elected the partitions that got a leader
+   * @param complete the partitions that got a leader whose log {@linkplain Elected#isComplete is
+   *     complete}
+   * @param doubtful the partitions that got a leader that may lack committed records
    * @param bug of the first election that failed
    */
-  public record Results(List<TopicIdPartition> elected, Optional<RuntimeException> bug) {
+  public record Results(
+      List<TopicIdPartition> complete,
+      List<TopicIdPartition> doubtful,
+      Optional<RuntimeException> bug) {
     /** To be called when the other partitions' changes are committed. */
     public void rethrowBug() {
       if (bug.isPresent()) {
@@ -66,6 +71,8 @@ public final class LogElections {
       }
     }
   }
+
+  private record Won(PartitionImage state, boolean isComplete) {}
 
   private final TopicRules topicRules;
   private final LogReports reports = new LogReports();
@@ -97,7 +104,7 @@ public final class LogElections {
     if (command.stops()) {
       return new Decision<>(
           List.of(ToRecord.logEnds(broker, endsOf(command.logs()))),
-          new Results(List.of(), Optional.empty()));
+          new Results(List.of(), List.of(), Optional.empty()));
     }
     Map<TopicIdPartition, PartitionImage> changed = new LinkedHashMap<>();
     for (ReplicaLoss loss : command.losses()) {
@@ -107,6 +114,8 @@ public final class LogElections {
                   afterLoss(image, topic, broker, loss)
                       .ifPresent(next -> changed.put(topic.partition(loss.partition()), next)));
     }
+    List<TopicIdPartition> complete = new ArrayList<>();
+    List<TopicIdPartition> doubtful = new ArrayList<>();
     List<RuntimeException> bugs = new ArrayList<>();
     for (ReplicaLogReport log : command.logs()) {
       Optional<TopicImage> topic = topicOf(image, log.topicId(), log.partition());
@@ -114,22 +123,21 @@ public final class LogElections {
         TopicIdPartition id = topic.get().partition(log.partition());
         try {
           afterReport(image, topic.get(), broker, log, moment)
-              .ifPresent(next -> changed.putIfAbsent(id, next));
+              .ifPresent(
+                  won -> {
+                    if (changed.putIfAbsent(id, won.state()) == null) {
+                      (won.isComplete() ? complete : doubtful).add(id);
+                    }
+                  });
         } catch (RuntimeException bug) {
           bugs.add(new IllegalStateException("the leader election of " + id + " failed", bug));
         }
       }
     }
     List<MetadataRecord> records = new ArrayList<>();
-    List<TopicIdPartition> elected = new ArrayList<>();
     changed.forEach(
-        (id, next) -> {
-          records.add(ToRecord.partitionChange(id.topicId(), id.partition(), next));
-          if (next.uncleanLeaderEpoch() == next.leaderEpoch()) {
-            elected.add(id);
-          }
-        });
-    return new Decision<>(records, new Results(elected, bugs.stream().findFirst()));
+        (id, next) -> records.add(ToRecord.partitionChange(id.topicId(), id.partition(), next)));
+    return new Decision<>(records, new Results(complete, doubtful, bugs.stream().findFirst()));
   }
 
   private static LogEnds endsOf(List<ReplicaLogReport> logs) {
@@ -172,7 +180,7 @@ public final class LogElections {
         .result();
   }
 
-  private Optional<PartitionImage> afterReport(
+  private Optional<Won> afterReport(
       ClusterImage image,
       TopicImage topic,
       BrokerImage broker,
@@ -196,7 +204,10 @@ public final class LogElections {
             .anyMatch(other -> !reported.containsKey(other) && mayStartSoon(image, other))) {
       return Optional.empty();
     }
-    return new PartitionChange(state, rules).withWinner(elected, reported).result();
+    return new PartitionChange(state, rules)
+        .withWinner(elected, reported)
+        .result()
+        .map(next -> new Won(next, elected.isComplete()));
   }
 
   /**

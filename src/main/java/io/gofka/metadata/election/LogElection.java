@@ -47,8 +47,10 @@ public final class LogElection {
   /**
    * @param startsOver whether the other replicas leave both lists, because their logs may differ
    *     from the leader's
+   * @param isComplete whether the leader has all records of an intact replica. It then lacks no
+   *     committed record, unless that replica has started from a snapshot.
    */
-  public record Elected(int leader, boolean startsOver) implements Outcome {}
+  public record Elected(int leader, boolean startsOver, boolean isComplete) implements Outcome {}
 
   /**
    * @param awaited the brokers whose reports are missing, or whose logs contradict the best log
@@ -157,9 +159,7 @@ public final class LogElection {
     }
     Outcome outcome =
         rivals.isEmpty() ? electIfSafe(choice, waited) : new Waiting(WaitReason.DIVERGED, rivals);
-    return allowsUnclean && outcome instanceof Waiting
-        ? new Elected(leaderOf(choice), true)
-        : outcome;
+    return allowsUnclean && outcome instanceof Waiting ? elect(choice, true) : outcome;
   }
 
   private Outcome electIfSafe(LogChoice choice, Waited waited) {
@@ -176,25 +176,36 @@ public final class LogElection {
                             && (each.log().endOffset() > 0 || choice.chosen().endOffset() == 0))
                 .count()
             > 1;
-    // An intact log that ends before the winner's high watermark is a snapshot.
-    boolean hasWholeLog =
-        state.intactReplicas().stream()
-            .filter(candidates::containsKey)
-            .anyMatch(id -> candidates.get(id).endOffset() >= choice.chosen().highWatermark());
+    boolean hasWholeLog = !wholeLogs(choice).isEmpty();
     if (hasWholeLog && (hasSecondLog || minIsr == 1)) {
       return hasSecondLog || missingListed.isEmpty() || waited != Waited.NOT_YET
-          ? new Elected(leaderOf(choice), isOrdered)
+          ? elect(choice, isOrdered)
           : new Waiting(WaitReason.CRASH, missingListed);
     }
     if (missing.isEmpty()) {
-      return new Elected(leaderOf(choice), isOrdered || !hasListed);
+      return elect(choice, isOrdered || !hasListed);
     }
     if (!hasListed || !missingListed.isEmpty()) {
       return new Waiting(WaitReason.LAST_COPY, hasListed ? missingListed : missing);
     }
     return isOrdered || waited == Waited.LONG
-        ? new Elected(leaderOf(choice), isOrdered)
+        ? elect(choice, isOrdered)
         : new Waiting(WaitReason.CRASH, missing);
+  }
+
+  /** An intact log that ends before the winner's high watermark is a snapshot. */
+  private List<InspectedLog> wholeLogs(LogChoice choice) {
+    return state.intactReplicas().stream()
+        .filter(candidates::containsKey)
+        .map(candidates::get)
+        .filter(log -> log.endOffset() >= choice.chosen().highWatermark())
+        .toList();
+  }
+
+  private Elected elect(LogChoice choice, boolean startsOver) {
+    boolean isComplete =
+        !startsOver && wholeLogs(choice).stream().anyMatch(log -> log.isPrefixOf(choice.chosen()));
+    return new Elected(leaderOf(choice), startsOver, isComplete);
   }
 
   private boolean isMissing(int id, InspectedLog chosen) {

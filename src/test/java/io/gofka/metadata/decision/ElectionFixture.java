@@ -111,18 +111,19 @@ abstract class ElectionFixture {
     apply(List.of(ToRecord.config(ConfigResource.topic("orders"), key, Optional.of(value))));
   }
 
-  void report(int id, ReplicaLogReport log) {
-    send(
+  LogElections.Results report(int id, ReplicaLogReport log) {
+    return send(
         id,
         new ReportReplicasCommand()
             .logs(List.of(log.topicId(TOPIC).leaderEpoch(state().leaderEpoch()))));
   }
 
-  void send(int id, ReportReplicasCommand command) {
+  LogElections.Results send(int id, ReportReplicasCommand command) {
     command.brokerId(id).incarnationId(image.brokers().get(id).incarnationId());
     var decision = decisions.logElections().onReport(image, command, moment());
     apply(decision.records());
     decision.reply().rethrowBug();
+    return decision.reply();
   }
 
   LogElections.Moment moment() {

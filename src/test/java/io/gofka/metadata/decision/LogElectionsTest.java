@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which log wins when no replica is in sync, and which brokers are awaited. */
@@ -138,6 +139,74 @@ class LogElectionsTest extends ElectionFixture {
     start(Found.WHOLE, 1, 2, 3);
     List.of(1, 2, 3).forEach(id -> report(id, log));
     assertLeads(state().leader());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WHOLE,WHOLE,true",
+    "WHOLE,DOUBTFUL,true",
+    "DOUBTFUL,WHOLE,true",
+    "DOUBTFUL,DOUBTFUL,false"
+  })
+  void winnerIsCompleteIfItHasAllRecordsOfAnIntactReplica(
+      Found shorter, Found longer, boolean isComplete) {
+    cluster(2);
+    fence(1, 2, 3);
+    start(shorter, 1, 2);
+    start(longer, 3);
+    report(1, log(5));
+    report(2, log(5));
+
+    assertElected(isComplete, report(3, log(5, 5)));
+  }
+
+  @Test
+  void winnerIsDoubtfulIfTheOnlyIntactLogIsASnapshot() {
+    assertElected(false, electBesideIntactLog(log(5), log(5, 5, 5).highWatermark(2)));
+  }
+
+  @Test
+  void winnerIsDoubtfulIfTheOnlyIntactLogHasOtherRecords() {
+    assertElected(false, electBesideIntactLog(log(5, 5), log(5, 6)));
+  }
+
+  @Test
+  void winnerIsDoubtfulIfAnUncleanElectionEndsAWait() {
+    cluster(2);
+    set("unclean.leader.election.enable", "true");
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1);
+
+    assertElected(false, report(1, log(5)));
+  }
+
+  @Test
+  void lossAfterAnElectionIsNoElection() {
+    cluster(2);
+    electWith(log(5));
+    int follower = state().intactReplicas().getFirst();
+    var loss = loss(Found.LOST).partitionEpoch(state().partitionEpoch());
+
+    var results = send(follower, new ReportReplicasCommand().losses(List.of(loss)));
+
+    assertFalse(state().hadAllRecords(follower));
+    assertEquals(List.of(), results.doubtful());
+  }
+
+  private LogElections.Results electBesideIntactLog(
+      ReplicaLogReport intact, ReplicaLogReport others) {
+    cluster(2);
+    fence(1, 2, 3);
+    start(Found.WHOLE, 1);
+    start(Found.DOUBTFUL, 2, 3);
+    report(1, intact);
+    report(2, others);
+    return report(3, others);
+  }
+
+  private static void assertElected(boolean isComplete, LogElections.Results results) {
+    assertEquals(isComplete ? 1 : 0, results.complete().size());
+    assertEquals(isComplete ? 0 : 1, results.doubtful().size());
   }
 
   @Test

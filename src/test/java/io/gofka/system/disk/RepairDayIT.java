@@ -73,6 +73,10 @@ class RepairDayIT {
       write("idle", "busy", "new");
       cluster.node(3).start();
       awaitInSync(3);
+      if (!Broker.testsApacheKafka()) {
+        boolean warns = others.stream().anyMatch(it -> it.log().contains("best available log"));
+        assertEquals(durability.equals("os"), warns, "the controller warns of the elections");
+      }
       try (var consumer = KafkaClients.consumer(bootstrap, Map.of("fetch.max.wait.ms", "20"))) {
         acknowledged.forEach(
             (partition, values) -> {

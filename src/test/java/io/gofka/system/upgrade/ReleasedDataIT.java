@@ -108,7 +108,9 @@ class ReleasedDataIT {
           sample.has(Kind.BUCKET) ? bucket.settingsInThisJvm() : Map.of();
       for (int id = 1; id <= Sample.SINGLE_ID; id++) {
         var machine = Machine.inFolders(clock, 1);
-        nodes.add(new TestNode(machine).withYaml(sample.yaml(id, folder, settings)));
+        var node = new TestNode(machine).withYaml(sample.yaml(id, folder, settings));
+        // A leader that moves while it delivers a job uses up one of the job's deliveries.
+        nodes.add(node.with("kafka.auto.leader.rebalance.enable", false));
       }
       try {
         TestNode.startAll(nodes);

@@ -20,8 +20,11 @@ import java.util.Optional;
  * are synced together with the active one.
  */
 public final class LogDurability {
-  /** With so many waiting bytes, a sync of the segment costs less than writing them twice. */
-  static final int MAX_SUBMITTED_BYTES = 64 * 1024;
+  /**
+   * With so many waiting bytes, a sync of the segment costs less than writing them twice. The five
+   * batches of 16 KiB that Kafka's producer has in flight by default stay below it.
+   */
+  static final int MAX_SUBMITTED_BYTES = 128 * 1024;
 
   private final Disk disk;
   private final String folder;

@@ -116,7 +116,7 @@ public class JournalCrashTest {
     private void step() {
       TopicIdPartition partition = TOPIC.partition(random.nextInt(readUpTo.length));
       switch (random.nextInt(20)) {
-        case 0 -> send(partition, "x".repeat(70_000) + sent++);
+        case 0 -> send(partition, "x".repeat(135_000) + sent++);
         case 1, 2, 3, 4, 5, 6, 7 -> send(partition, "a" + sent++, "b" + sent++);
         case 8 -> deleteRecords(partition);
         case 9 -> host.advance(TimeUnit.MINUTES.toMillis(31));

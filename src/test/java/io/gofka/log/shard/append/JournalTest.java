@@ -35,7 +35,7 @@ class JournalTest {
   private static final Map<String, String> FSYNC = Map.of("gofka.durability", "fsync");
   private static final TopicImage TOPIC = ShardFixture.topic("orders", 100);
   private static final TopicIdPartition FIRST = TOPIC.partition(0);
-  private static final String LARGE = "x".repeat(64 * 1024);
+  private static final String LARGE = "x".repeat(128 * 1024);
   private static final int PAGE_BYTES = 4096;
 
   private final MemoryDisk disk = new MemoryDisk();

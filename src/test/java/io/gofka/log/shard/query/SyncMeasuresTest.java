@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a shard reports of its syncs and its journal. */
 class SyncMeasuresTest {
-  private static final String LARGE = "x".repeat(64 * 1024);
+  private static final String LARGE = "x".repeat(128 * 1024);
   private static final int PAGE_BYTES = 4096;
 
   private final MemoryDisk disk = new MemoryDisk();

@@ -12,7 +12,7 @@
 # A failed benchmark leaves its nodes' logs in target/bench, and deletes their data.
 # Each benchmark needs Linux, root and iproute2: it runs in network namespaces of its own, which end with it.
 # all also needs perl, /dev/net/tun, openssl, weed, rclone, and 15 GB of disk.
-# durable*-volume* also needs gcc, FUSE and loop devices, for the model of a cloud volume.
+# durable*-volume also needs gcc, FUSE and loop devices, for the model of a cloud volume.
 #
 #   JAVA_HOME                 the JDK of brokers and clients; default: the one on the PATH
 #   GOFKA_BENCH_JAR           another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
@@ -25,7 +25,7 @@
 #   GOFKA_BENCH_WARM_SECONDS  how long replication-warm and low-rate wait for the JIT compilers' share to fall below a tenth
 #   GOFKA_BENCH_RATE          records per second of each kind of work in tenfold-everything; default: 100
 #   GOFKA_BENCH_KEEP_CACHE    if set, the machine's page cache is not dropped between passes; for shared machines
-#   BENCH_ONLY                a regular expression for the parts of library* or streams*, such as lz4-100 or COUNT-heap
+#   BENCH_ONLY                a regular expression for the parts of library*, streams* or durable*, such as lz4-100, COUNT-heap or keyed-100
 #
 # library* measures the jar gofka-client that lies beside gofka.jar, or beside GOFKA_BENCH_JAR.
 # streams* and tiered* don't follow GOFKA_BENCH_ALONE. They, library* and tenfold-everything start their nodes by 'java -jar'.

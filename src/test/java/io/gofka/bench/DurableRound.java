@@ -1,67 +1,68 @@
 package io.gofka.bench;
 
+import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * What it costs that an acknowledged record is on disk: keyed records, offset commits and
- * transactions, with the writes that reach the device.
+ * transactions, with the writes that reach the device. Apache Kafka is measured with its defaults,
+ * and then with {@code flush.messages=1}. Gofka's figures stand beside both.
  *
  * @param onVolumes whether each node has a {@link Volume}, in place of the machine's disk
- * @param kafkaSyncs whether Apache Kafka has {@code flush.messages=1}, in place of its defaults
  */
-record DurableRound(int nodes, boolean onVolumes, boolean kafkaSyncs) implements Round {
-  private static final List<Integer> PARTITIONS = List.of(1, 100, 1_000, 5_000);
+record DurableRound(int nodes, boolean onVolumes) implements Round {
+  private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
+  private static final List<Integer> PARTITIONS =
+      Stream.of(1, 100, 1_000, 5_000).filter(count -> topic(count).matches(ONLY)).toList();
   private static final int RECORDS_PER_SECOND = 2_000;
 
+  private static final int WARM_UP_SECONDS = Scale.of(10);
+
   /** Longer than the kernel keeps written pages, so that their write-back counts. */
-  private static final int STEADY_SECONDS = Scale.of(40);
+  private static final int STEADY_SECONDS = Scale.of(35);
 
-  private static final Duration RUSH = Scale.of(Duration.ofSeconds(10));
+  private static final Duration RUSH = Scale.of(Duration.ofSeconds(5));
   private static final long MAX_RUSH_RECORDS = Scale.of(300_000L);
-  private static final int ROUND_TRIPS = Scale.of(2_000);
+  private static final int ROUND_TRIPS = Scale.of(1_000);
+  private static final String WITH_FLUSH = "Kafka with `flush.messages=1`, ";
 
-  /** {@code durable}, with any of {@code -three}, {@code -volume} and {@code -flush}. */
   static Map<String, DurableRound> byName() {
     var all = new LinkedHashMap<String, DurableRound>();
-    for (String three : List.of("", "-three")) {
-      for (String volume : List.of("", "-volume")) {
-        for (String flush : List.of("", "-flush")) {
-          int nodes = three.isEmpty() ? 1 : ReplicatedTopic.NODES;
-          all.put(
-              "durable" + three + volume + flush,
-              new DurableRound(nodes, !volume.isEmpty(), !flush.isEmpty()));
-        }
-      }
-    }
+    all.put("durable", new DurableRound(1, false));
+    all.put("durable-volume", new DurableRound(1, true));
+    all.put("durable-three", new DurableRound(ReplicatedTopic.NODES, false));
+    all.put("durable-three-volume", new DurableRound(ReplicatedTopic.NODES, true));
     return all;
   }
 
   @Override
-  public Map<Measure, Double> run(BrokerSettings plain, Function<BrokerSettings, Broker> process)
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
-    boolean isKafka = plain.equals(Comparison.OTHER) && Comparison.OTHER_JAR.isEmpty();
-    BrokerSettings settings =
-        isKafka && kafkaSyncs ? plain.with("log.flush.interval.messages", "1") : plain;
     if (nodes == 1) {
       try (Broker broker = process.apply(settings)) {
         return measure(List.of(broker), broker::start, broker.bootstrap());
@@ -92,13 +93,15 @@ record DurableRound(int nodes, boolean onVolumes, boolean kafkaSyncs) implements
     }
   }
 
-  private String title(String load) {
-    return "%s on %s%s, %s: "
+  private static String topic(int partitions) {
+    return "keyed-" + partitions;
+  }
+
+  private String title() {
+    return "%s on %s, "
         .formatted(
             nodes == 1 ? "One node" : "Three nodes",
-            onVolumes ? Volume.TITLE : "the machine's disk",
-            kafkaSyncs ? ", Kafka with `flush.messages=1`" : "",
-            load);
+            onVolumes ? Volume.TITLE : "the machine's disk");
   }
 
   private static final class Clients {
@@ -106,6 +109,7 @@ record DurableRound(int nodes, boolean onVolumes, boolean kafkaSyncs) implements
     private final List<Broker> brokers;
     private final String bootstrap;
     private final Set<String> devices = new TreeSet<>();
+    private final Map<String, Long> sent = new HashMap<>();
     private final Map<Measure, Double> results = new LinkedHashMap<>();
 
     Clients(DurableRound round, List<Broker> brokers, String bootstrap) throws IOException {
@@ -119,34 +123,65 @@ record DurableRound(int nodes, boolean onVolumes, boolean kafkaSyncs) implements
 
     Map<Measure, Double> measureAll() throws Exception {
       createTopic("small", 3);
+      for (int partitions : PARTITIONS) {
+        createTopic(topic(partitions), partitions);
+      }
+      Map<Measure, Double> byDefault = measureLoads(STEADY_SECONDS);
+      Map<Measure, Double> synced = byDefault;
+      if (brokers.getFirst() instanceof ApacheKafkaProcess) {
+        syncEachRecord();
+        synced = measureLoads(WARM_UP_SECONDS); // No pages are left for a write-back.
+      }
+      var all = new LinkedHashMap<Measure, Double>();
+      byDefault.forEach((measure, value) -> all.put(titled("", measure), value));
+      synced.forEach((measure, value) -> all.put(titled(WITH_FLUSH, measure), value));
+      return all;
+    }
+
+    private Measure titled(String peer, Measure measure) {
+      return new Measure(
+          round.title() + peer + measure.title(), measure.unit(), measure.goal(), measure.part());
+    }
+
+    private void syncEachRecord() throws Exception {
+      var allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+      var each = new ConfigEntry("log.flush.interval.messages", "1");
+      var change = List.of(new AlterConfigOp(each, AlterConfigOp.OpType.SET));
+      try (Admin admin = new Load(bootstrap).admin()) {
+        admin.incrementalAlterConfigs(Map.of(allBrokers, change)).all().get();
+      }
+    }
+
+    private Map<Measure, Double> measureLoads(int steadySeconds) throws Exception {
+      results.clear();
       commitOffsets();
       commitTransactions();
       for (int partitions : PARTITIONS) {
-        produce(partitions);
+        produce(partitions, steadySeconds);
       }
-      return results;
+      return new LinkedHashMap<>(results);
     }
 
-    private void produce(int partitions) throws Exception {
-      String topic = "keyed-" + partitions;
-      String title = round.title("keyed records, partitions: " + partitions);
-      createTopic(topic, partitions);
+    private void produce(int partitions, int steadySeconds) throws Exception {
+      String topic = topic(partitions);
+      String title = "keyed records, partitions: " + partitions + ": ";
       try (var load = new KeyedLoad(bootstrap, topic)) {
+        load.sendToEachPartition();
         var unusedRate = load.atFullSpeed(RUSH, MAX_RUSH_RECORDS);
-        var unusedTimes = load.nanosAtRate(RECORDS_PER_SECOND, STEADY_SECONDS);
-        steady(title + "2,000 a second, ", load);
+        var unusedTimes = load.nanosAtRate(RECORDS_PER_SECOND, WARM_UP_SECONDS);
+        steady(title + "2,000 a second, ", load, steadySeconds);
         results.put(
-            Measure.atLeast(title + "full speed", "records/s", round.kafkaSyncs ? 5 : 1),
+            Measure.atLeast(title + "full speed", "records/s", 1),
             load.atFullSpeed(RUSH, MAX_RUSH_RECORDS));
-        new Load(bootstrap).checkStored(topic, load.sent());
+        new Load(bootstrap).checkStored(topic, sent.merge(topic, load.sent(), Long::sum));
       }
     }
 
-    private void steady(String title, KeyedLoad load) throws Exception {
+    private void steady(String title, KeyedLoad load, int seconds) throws Exception {
       CpuTime cpu = CpuTime.of(brokers);
       double writes = writesPerNode();
       long begin = System.nanoTime();
-      long[] nanos = load.nanosAtRate(RECORDS_PER_SECOND, STEADY_SECONDS);
+      long[] nanos = load.nanosAtRate(RECORDS_PER_SECOND, seconds);
       note(title + "median", "ms", nanos[nanos.length / 2] / 1e6);
       note(title + "p99", "ms", nanos[nanos.length * 99 / 100] / 1e6);
       note(
@@ -188,7 +223,7 @@ record DurableRound(int nodes, boolean onVolumes, boolean kafkaSyncs) implements
     private void oneAfterAnother(String load, Runnable call) throws IOException {
       var unusedWarmUp = millisecondsOf(call);
       double writes = writesPerNode();
-      String title = round.title(load + ", one after another");
+      String title = load + ", one after another: ";
       note(title + "median", "ms", Figures.median(millisecondsOf(call)));
       note(title + "a node's device gets", "writes", (writesPerNode() - writes) / ROUND_TRIPS);
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Kafka's producer with its default settings, which sends records of 1 KB with different keys. */
@@ -25,6 +26,17 @@ final class KeyedLoad implements AutoCloseable {
     this.producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     this.topic = topic;
+  }
+
+  /**
+   * Comes first. If Apache Kafka refuses a producer's first batch for a new partition and takes the
+   * second, the producer retries the first until it gives up.
+   */
+  void sendToEachPartition() throws Exception {
+    for (PartitionInfo each : producer.partitionsFor(topic)) {
+      send(new ProducerRecord<>(topic, each.partition(), nextKey(), VALUE), () -> {});
+    }
+    flush();
   }
 
   /** Returns the sorted times from when each record was due until its acknowledgement. */
@@ -60,9 +72,16 @@ final class KeyedLoad implements AutoCloseable {
   }
 
   private void send(Runnable acknowledged) {
-    byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(sent++).array();
+    send(new ProducerRecord<>(topic, nextKey(), VALUE), acknowledged);
+  }
+
+  private byte[] nextKey() {
+    return ByteBuffer.allocate(Long.BYTES).putLong(sent++).array();
+  }
+
+  private void send(ProducerRecord<byte[], byte[]> record, Runnable acknowledged) {
     producer.send(
-        new ProducerRecord<>(topic, key, VALUE),
+        record,
         (_, refused) -> {
           failure.compareAndSet(null, refused);
           acknowledged.run();

@@ -110,6 +110,11 @@ public final class Journal {
     return Optional.of(next);
   }
 
+  /** See {@link JournalRules#usedShare}. */
+  public synchronized double usedShare() {
+    return rules.usedShare();
+  }
+
   /** To be called regularly. */
   public synchronized void maybeSwitch() {
     if (rules.maybeSwitch(clock.nowMs())) {

@@ -58,6 +58,11 @@ final class JournalRules {
     return state != State.CLOSED && position < maxFileBytes;
   }
 
+  /** How much of the current file is used: 1 if the journal takes no entries. */
+  double usedShare() {
+    return takesEntries() ? (double) position / maxFileBytes : 1;
+  }
+
   /** Counts the checkpoints; 0 is that of the start. */
   long checkpoint() {
     return checkpoint;

@@ -1,16 +1,20 @@
 package io.gofka.log.shard.append;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.disk.DiskTask;
 import io.gofka.log.journal.Journal;
-import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardPools;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.platform.bus.Loop;
+import io.gofka.platform.bus.Pool;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
@@ -21,13 +25,26 @@ import org.slf4j.Logger;
 
 /**
  * A shard's part in the checkpoints of one {@link Journal}: syncs the segments of the logs that
- * have entries. One log syncs at a time, which leaves the disk to the appends.
+ * have entries, while their appends go on.
+ *
+ * <p>Few logs sync at a time, because the journal's blocks wait behind their writes. A sync of the
+ * whole file system would put thousands of writes before the next block. More logs sync at a time
+ * while the other file fills faster than the checkpoint advances: once that file is full, every
+ * append syncs its own segment.
  */
 final class JournalCheckpoints {
   private static final Logger LOG = Loggers.of(JournalCheckpoints.class);
 
   /** Pause after a failure, and between two looks at logs that can't be synced. */
   static final long RETRY_MS = 1_000;
+
+  /** Syncs at a time, of all shards together. They share the commits of the file system. */
+  private static final int SYNCS = 4;
+
+  private static final int SYNCS_WHILE_BEHIND = 16;
+
+  /** A checkpoint should end when this share of the other file is used. */
+  private static final double END_AT_SHARE = 0.75;
 
   private static final int PAUSES_UNTIL_WARNING = 60;
 
@@ -46,10 +63,12 @@ final class JournalCheckpoints {
   private final Set<ShardPartition> journaled = new LinkedHashSet<>();
   private final SequencedSet<ShardPartition> due = new LinkedHashSet<>();
   private final Set<ShardPartition> postponed = new LinkedHashSet<>();
+  private final List<ShardPartition> syncing = new ArrayList<>();
+  private int dueAtBegin;
   private long checkpoint;
   private long pauses;
   private boolean hasStarted;
-  private boolean isBusy;
+  private boolean isWaiting;
 
   JournalCheckpoints(
       PartitionTable table,
@@ -104,22 +123,27 @@ final class JournalCheckpoints {
     checkpoint = Math.max(checkpoint, number);
     due.addAll(journaled);
     journaled.clear();
+    dueAtBegin = due.size();
     proceed();
   }
 
   private void proceed() {
-    while (!isBusy && !table.isStopping() && !due.isEmpty()) {
+    while (!isWaiting && !table.isStopping() && !due.isEmpty()) {
+      Pool pool = ShardPools.checkpoint(directory, isBehind() ? SYNCS_WHILE_BEHIND : SYNCS);
+      if (syncing.size() >= pool.threads()) {
+        return;
+      }
       ShardPartition next = due.removeFirst();
       if (next.isGone()) {
-        isBusy = true; // Its removal has left a sync to the ordered worker.
-        work.inOrder(() -> true, _ -> resume(), _ -> resume());
+        syncing.add(next); // Its removal has left a sync to the ordered worker.
+        work.inOrder(() -> true, _ -> onSyncEnded(next), _ -> onSyncEnded(next));
       } else if (!next.state().isWhole() || (next.isHeld() && !isSynced(next))) {
         postponed.add(next);
       } else if (!isSynced(next)) {
-        sync(next, next.log());
+        sync(next, pool);
       }
     }
-    if (isBusy || table.isStopping()) {
+    if (isWaiting || !syncing.isEmpty() || table.isStopping()) {
       return;
     }
     pauses = postponed.isEmpty() ? 0 : pauses + 1;
@@ -136,44 +160,52 @@ final class JournalCheckpoints {
     }
   }
 
+  private boolean isBehind() {
+    return due.size() > dueAtBegin * (1 - journal.usedShare() / END_AT_SHARE);
+  }
+
   private static boolean isSynced(ShardPartition partition) {
     return partition.isGone()
         || (partition.state().isWhole()
             && partition.log().durability().syncedOffset() >= partition.log().logEndOffset());
   }
 
-  private void sync(ShardPartition partition, PartitionLog log) {
-    postponed.add(partition);
+  private void sync(ShardPartition partition, Pool pool) {
     try {
-      var flush = log.flush();
-      isBusy = true;
-      work.doInOrder(
+      DiskTask flush = partition.log().flush();
+      syncing.add(partition);
+      work.doIn(
+          pool,
           partition,
           flush,
           () -> {
-            postponed.remove(partition);
             if (partition.state().isWhole() && partition.directoryName().equals(directory)) {
               onSynced.accept(partition);
             }
-            resumeSoon();
+            onSyncEnded(partition);
           },
-          this::resumeSoon);
+          () -> {
+            postponed.add(partition);
+            onSyncEnded(partition);
+          });
     } catch (IOException failure) {
+      postponed.add(partition);
       failures.onFailure(partition, failure);
     }
   }
 
-  private void resumeSoon() {
-    loop.soon(this::resume);
+  private void onSyncEnded(ShardPartition partition) {
+    syncing.remove(partition);
+    loop.soon(this::proceed);
   }
 
   private void resume() {
-    isBusy = false;
+    isWaiting = false;
     proceed();
   }
 
   private void pause() {
-    isBusy = true;
+    isWaiting = true;
     loop.after(
         RETRY_MS,
         () -> {
@@ -185,7 +217,7 @@ final class JournalCheckpoints {
 
   private void end() {
     long salt = uniqueIds.get().getLeastSignificantBits();
-    isBusy = true;
+    isWaiting = true;
     work.in(
         ShardPools.journal(table.shard(), directory),
         () -> journal.endCheckpoint(salt),
@@ -202,8 +234,8 @@ final class JournalCheckpoints {
   /** After the stop has synced the logs: whether no log needs its entries. */
   boolean isAllSynced() {
     return hasStarted
-        && Stream.of(journaled, due, postponed)
-            .flatMap(Set::stream)
+        && Stream.of(journaled, due, syncing, postponed)
+            .flatMap(Collection::stream)
             .allMatch(JournalCheckpoints::isSynced);
   }
 }

@@ -71,10 +71,9 @@ public final class RemovedReplicas {
       folders.release(folder);
     } else {
       LogDirectory directory = partition.directory();
+      Runnable remove = () -> removeUnlessLastCopy(partition, directory, log, isSpare);
       // The write in progress may be creating the folder.
-      partition
-          .appends()
-          .whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log, isSpare));
+      partition.appends().whenNotWriting(() -> work.afterRunningTasks(partition, remove));
     }
   }
 

@@ -226,6 +226,11 @@ public final class ShardSetAside {
       return;
     }
     SetAsideReason reason = damaged.remove(partition);
+    work.afterRunningTasks(partition, () -> replaceDamaged(partition, state, reason));
+  }
+
+  private void replaceDamaged(
+      ShardPartition partition, PartitionImage state, SetAsideReason reason) {
     UUID unique = uniqueIds.get();
     boolean needsJournal =
         partition.anyLog().filter(log -> log.durability().needsJournal()).isPresent();

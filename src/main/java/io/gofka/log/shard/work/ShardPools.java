@@ -41,6 +41,11 @@ public record ShardPools(Pool ordered, Pool reads, Pool writes) {
     return Pool.parallel("log-shard-" + shard + "-syncs-" + directory, WRITE_THREADS);
   }
 
+  /** Syncs logs for the checkpoints of a log directory's journal; shared by all shards. */
+  public static Pool checkpoint(String directory, int threads) {
+    return Pool.parallel("log-checkpoint-" + threads + "-syncs-" + directory, threads);
+  }
+
   /** Waits for a log directory's journal, which the syncs of segments must not delay. */
   public static Pool journal(int shard, String directory) {
     return Pool.parallel("log-shard-" + shard + "-journal-" + directory, 1);

@@ -104,13 +104,42 @@ public final class ShardWork {
     goOn(partition);
   }
 
+  /**
+   * The same in another pool, if no earlier task of the partition waits. Only for a sync: it can
+   * overtake the ordered worker, so a change of the folder needs {@link #afterRunningTasks}.
+   */
+  public void doIn(
+      Pool pool, ShardPartition partition, DiskTask sync, Runnable done, Runnable otherwise) {
+    boolean isAlone = partition.diskTasks().isEmpty();
+    partition.diskTasks().add(sync, done, otherwise);
+    goOn(partition, isAlone ? pool : usualPool());
+  }
+
+  /** Runs {@code action} once no worker has disk tasks of a partition that is no longer open. */
+  public void afterRunningTasks(ShardPartition partition, Runnable action) {
+    if (partition.diskTasks().isRunning()) {
+      partition.diskTasks().add(ShardWork::nothing, action, action);
+    } else {
+      action.run();
+    }
+  }
+
   /** Runs the queued disk tasks, unless they have to wait. */
   public void goOn(ShardPartition partition) {
+    goOn(partition, usualPool());
+  }
+
+  private void goOn(ShardPartition partition, Pool pool) {
     if (partition.state().isWhole() && !partition.isHeld() && !partition.diskTasks().isRunning()) {
       run(
+          pool,
           partition,
           new TaskRun(false, ShardWork::nothing, each -> failures.onFailure(partition, each)));
     }
+  }
+
+  private Pool usualPool() {
+    return inParallel ? pools.writes() : pools.ordered();
   }
 
   /**
@@ -125,7 +154,7 @@ public final class ShardWork {
   private record RunResult(int count, Optional<Throwable> failure) {}
 
   /** Hands all queued disk tasks of a partition to the worker. */
-  private void run(ShardPartition partition, TaskRun run) {
+  private void run(Pool pool, ShardPartition partition, TaskRun run) {
     List<DiskTask> tasks = partition.diskTasks().begin();
     if (tasks.isEmpty()) {
       run.done().run();
@@ -134,7 +163,7 @@ public final class ShardWork {
     underWay++;
     Consumer<RunResult> ended = result -> ended(partition, result, run);
     Consumer<Throwable> bug = failure -> ended.accept(new RunResult(0, Optional.of(failure)));
-    loop.work(inParallel ? pools.writes() : pools.ordered(), () -> run(tasks), ended, bug);
+    loop.work(pool, () -> run(tasks), ended, bug);
   }
 
   /** On the worker thread. */
@@ -166,7 +195,7 @@ public final class ShardWork {
       failures.onDiskTasksDone(partition);
       runDiskTasks(partition); // Completed tasks may have led to new ones.
       if (run.repair() && !queue.isRunning()) {
-        run(partition, run);
+        run(usualPool(), partition, run);
       } else {
         goOn(partition);
       }
@@ -184,7 +213,7 @@ public final class ShardWork {
       ShardPartition partition, List<DiskTask> plan, Runnable done, Consumer<Throwable> failed) {
     DiskTaskQueue queue = partition.diskTasks();
     queue.addFirst(plan);
-    run(partition, new TaskRun(true, done, failed));
+    run(usualPool(), partition, new TaskRun(true, done, failed));
   }
 
   /** Drops the disk tasks of a partition whose log is no longer used. */

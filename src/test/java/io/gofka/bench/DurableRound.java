@@ -154,8 +154,10 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
 
     private Map<Measure, Double> measureLoads(int steadySeconds) throws Exception {
       results.clear();
-      commitOffsets();
-      commitTransactions();
+      if ("commits".matches(ONLY)) {
+        commitOffsets();
+        commitTransactions();
+      }
       for (int partitions : PARTITIONS) {
         produce(partitions, steadySeconds);
       }
@@ -215,6 +217,7 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
             () -> {
               producer.beginTransaction();
               producer.send(new ProducerRecord<>("small", new byte[Load.RECORD_BYTES]));
+              producer.flush(); // On busy cores, the client's commit can overtake the record.
               producer.commitTransaction();
             });
       }

@@ -51,6 +51,8 @@ public final class Journal {
   private final WarningInterval warnings = new WarningInterval(WARNING_INTERVAL_MS);
   private Block next = new Block();
   private ByteBuf waiting = JournalFormat.newBlock();
+  // Takes turns with the waiting block, so that a busy journal allocates nothing.
+  private ByteBuf lastWritten = JournalFormat.newBlock();
   private boolean isWriting;
   private int unsyncedShards;
 
@@ -211,7 +213,8 @@ public final class Journal {
     synchronized (this) {
       block = next;
       bytes = waiting;
-      beginBlock();
+      beginBlock(JournalFormat.newBlockIn(lastWritten));
+      lastWritten = bytes;
       place = rules.place(JournalFormat.padded(bytes.writerIndex()));
     }
     try {
@@ -222,8 +225,8 @@ public final class Journal {
     }
   }
 
-  private void beginBlock() {
-    waiting = JournalFormat.newBlock();
+  private void beginBlock(ByteBuf empty) {
+    waiting = empty;
     next = new Block();
   }
 
@@ -254,7 +257,7 @@ public final class Journal {
   private synchronized void onFailed(Throwable failure) {
     rules.onFailed();
     next.hasEnded = true;
-    beginBlock();
+    beginBlock(JournalFormat.newBlock());
     if (warnings.tryBegin(clock.nowMs())) {
       LOG.warn(
           "The journal in {} has failed, so each partition syncs its own records until it works again: {}",

@@ -74,6 +74,13 @@ final class JournalFormat {
     return Unpooled.buffer(2 * PAGE_BYTES).writerIndex(BLOCK_HEADER_BYTES);
   }
 
+  /** The same, in the memory of a written block, unless most of that memory was unused. */
+  static ByteBuf newBlockIn(ByteBuf written) {
+    return written.writerIndex() < written.capacity() / 8
+        ? newBlock()
+        : written.writerIndex(BLOCK_HEADER_BYTES);
+  }
+
   /** Fills in the block's header, and pads the block. */
   static void seal(ByteBuf block, long salt, long sequence, long firstNeeded) {
     int length = block.writerIndex();

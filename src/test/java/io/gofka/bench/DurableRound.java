@@ -104,6 +104,10 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
             onVolumes ? Volume.TITLE : "the machine's disk");
   }
 
+  private interface Work {
+    void run(int steadySeconds) throws Exception;
+  }
+
   private static final class Clients {
     private final DurableRound round;
     private final List<Broker> brokers;
@@ -111,6 +115,8 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
     private final Set<String> devices = new TreeSet<>();
     private final Map<String, Long> sent = new HashMap<>();
     private final Map<Measure, Double> results = new LinkedHashMap<>();
+    private final Map<Measure, Double> byDefault = new LinkedHashMap<>();
+    private final Map<Measure, Double> withFlush = new LinkedHashMap<>();
 
     Clients(DurableRound round, List<Broker> brokers, String bootstrap) throws IOException {
       this.round = round;
@@ -122,46 +128,48 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
     }
 
     Map<Measure, Double> measureAll() throws Exception {
-      createTopic("small", 3);
+      if ("commits".matches(ONLY)) {
+        createTopic("small", 3);
+        measure(
+            _ -> {
+              commitOffsets();
+              commitTransactions();
+            });
+      }
       for (int partitions : PARTITIONS) {
         createTopic(topic(partitions), partitions);
+        measure(steadySeconds -> produce(partitions, steadySeconds));
       }
-      Map<Measure, Double> byDefault = measureLoads(STEADY_SECONDS);
-      Map<Measure, Double> synced = byDefault;
+      byDefault.putAll(withFlush);
+      return byDefault;
+    }
+
+    private void measure(Work work) throws Exception {
+      work.run(STEADY_SECONDS);
+      copyResults(byDefault, "");
       if (brokers.getFirst() instanceof ApacheKafkaProcess) {
-        syncEachRecord();
-        synced = measureLoads(WARM_UP_SECONDS); // No pages are left for a write-back.
+        alterFlush(AlterConfigOp.OpType.SET);
+        work.run(WARM_UP_SECONDS); // No pages are left for a write-back.
+        alterFlush(AlterConfigOp.OpType.DELETE);
       }
-      var all = new LinkedHashMap<Measure, Double>();
-      byDefault.forEach((measure, value) -> all.put(titled("", measure), value));
-      synced.forEach((measure, value) -> all.put(titled(WITH_FLUSH, measure), value));
-      return all;
-    }
-
-    private Measure titled(String peer, Measure measure) {
-      return new Measure(
-          round.title() + peer + measure.title(), measure.unit(), measure.goal(), measure.part());
-    }
-
-    private void syncEachRecord() throws Exception {
-      var allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
-      var each = new ConfigEntry("log.flush.interval.messages", "1");
-      var change = List.of(new AlterConfigOp(each, AlterConfigOp.OpType.SET));
-      try (Admin admin = new Load(bootstrap).admin()) {
-        admin.incrementalAlterConfigs(Map.of(allBrokers, change)).all().get();
-      }
-    }
-
-    private Map<Measure, Double> measureLoads(int steadySeconds) throws Exception {
+      copyResults(withFlush, WITH_FLUSH);
       results.clear();
-      if ("commits".matches(ONLY)) {
-        commitOffsets();
-        commitTransactions();
+    }
+
+    private void copyResults(Map<Measure, Double> target, String peer) {
+      results.forEach(
+          (measure, value) -> {
+            String title = round.title() + peer + measure.title();
+            target.put(new Measure(title, measure.unit(), measure.goal(), measure.part()), value);
+          });
+    }
+
+    private void alterFlush(AlterConfigOp.OpType how) throws Exception {
+      var allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+      var change = new AlterConfigOp(new ConfigEntry("log.flush.interval.messages", "1"), how);
+      try (Admin admin = new Load(bootstrap).admin()) {
+        admin.incrementalAlterConfigs(Map.of(allBrokers, List.of(change))).all().get();
       }
-      for (int partitions : PARTITIONS) {
-        produce(partitions, steadySeconds);
-      }
-      return new LinkedHashMap<>(results);
     }
 
     private void produce(int partitions, int steadySeconds) throws Exception {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -34,20 +35,42 @@ final class NumberedRecords {
   }
 
   private final String topic;
+  private final int partitionCount;
   private final Map<Integer, Place> acknowledged = new ConcurrentHashMap<>();
   private int nextNumber;
 
   NumberedRecords(String topic) {
+    this(topic, PARTITIONS);
+  }
+
+  NumberedRecords(String topic, int partitionCount) {
     this.topic = topic;
+    this.partitionCount = partitionCount;
   }
 
   /** Waits for the answers, and returns the place of each number. For one thread. */
   Map<Integer, Place> send(Producer<String, String> producer, int count)
       throws ExecutionException, InterruptedException {
+    return send(producer, count, _ -> null);
+  }
+
+  /** Sends a record to each partition, and expects these records. */
+  void sendToAllPartitions(Producer<String, String> producer)
+      throws ExecutionException, InterruptedException {
+    expect(send(producer, partitionCount, index -> index));
+  }
+
+  /**
+   * @param partitionOf null lets the key decide
+   */
+  private Map<Integer, Place> send(
+      Producer<String, String> producer, int count, IntFunction<Integer> partitionOf)
+      throws ExecutionException, InterruptedException {
     Map<Integer, Future<RecordMetadata>> answers = new HashMap<>();
     for (int i = 0; i < count; i++) {
       int number = nextNumber++;
-      answers.put(number, producer.send(new ProducerRecord<>(topic, "" + number, value(number))));
+      var record = new ProducerRecord<>(topic, partitionOf.apply(i), "" + number, value(number));
+      answers.put(number, producer.send(record));
     }
     Map<Integer, Place> places = new HashMap<>();
     for (var answer : answers.entrySet()) {
@@ -81,7 +104,7 @@ final class NumberedRecords {
   Differences compare(String bootstrap) {
     Map<Integer, Place> unread = new HashMap<>(acknowledged);
     List<Place> unexpected = new ArrayList<>();
-    List<TopicPartition> partitions = TopicReader.partitionsOf(topic, PARTITIONS);
+    List<TopicPartition> partitions = TopicReader.partitionsOf(topic, partitionCount);
     try (var uncommitted = KafkaClients.consumer(bootstrap, Map.of());
         var reader =
             KafkaClients.consumer(bootstrap, Map.of("isolation.level", "read_committed"))) {

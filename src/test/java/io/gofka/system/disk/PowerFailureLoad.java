@@ -37,7 +37,7 @@ import org.apache.kafka.common.errors.RebalanceInProgressException;
  * <p>A later commit of an offset would hide the loss of an earlier one. So each commit is for one
  * partition, in turn, and no commit begins between {@link #holdCommits} and {@link #checkCommits}.
  */
-final class PowerFailureLoad implements AutoCloseable {
+public final class PowerFailureLoad implements AutoCloseable {
   private static final String TRANSACTIONS = "transactions";
   private static final Duration POLL = Duration.ofMillis(100);
   private static final int RECORDS_AT_ONCE = 10;
@@ -78,7 +78,7 @@ final class PowerFailureLoad implements AutoCloseable {
     }
   }
 
-  PowerFailureLoad(String bootstrap, int replicas) throws Exception {
+  public PowerFailureLoad(String bootstrap, int replicas) throws Exception {
     this.bootstrap = bootstrap;
     queue = new ShareQueue(bootstrap).set("share.auto.offset.reset", "earliest");
     records = new NumberedRecords(queue.name);
@@ -188,19 +188,19 @@ final class PowerFailureLoad implements AutoCloseable {
   }
 
   /** Waits until each client has got new acknowledgements, the producer a random number of them. */
-  void awaitProgress(Random random) {
+  public void awaitProgress(Random random) {
     Map<Repeated, Long> targets = new HashMap<>();
     clients().forEach(client -> targets.put(client, client.successes() + 3));
     clients().forEach(client -> client.awaitSuccesses(targets.get(client)));
     producing.awaitSuccesses(producing.successes() + 1 + random.nextInt(40));
   }
 
-  void holdCommits() {
+  public void holdCommits() {
     holdsCommits = true;
   }
 
   /** Compares the groups' offsets with the acknowledged commits, and lets commits go on. */
-  void checkCommits() {
+  public void checkCommits() {
     check(memberCommits);
     check(transactionalCommits);
     holdsCommits = false;
@@ -226,7 +226,7 @@ final class PowerFailureLoad implements AutoCloseable {
   }
 
   /** Ends the load, and compares the topics with all that the clients were told. */
-  void finishAndCheck() throws Exception {
+  public void finishAndCheck() throws Exception {
     producing.finish();
     transacting.finish();
     assertEquals(Differences.NONE, records.compare(bootstrap), "records");
@@ -242,7 +242,7 @@ final class PowerFailureLoad implements AutoCloseable {
     checkCommits();
   }
 
-  String summary() {
+  public String summary() {
     return "%d records, %d transactions, %d commits and %d accepts"
         .formatted(
             records.acknowledged().size(),

@@ -115,9 +115,8 @@ public final class ApacheKafkaProcess extends BrokerProcess {
               .map(voter -> voter + "@" + place.controllerAddress(voter) + ":" + new Uuid(1, voter))
               .collect(Collectors.joining(",")));
     }
-    var format =
-        ForkedProcess.run(
-            Java.onClassPath(classPath, "256m", "kafka.tools.StorageTool", arguments), LIMIT);
+    List<String> tool = Java.onClassPath(classPath, "256m", "kafka.tools.StorageTool", arguments);
+    var format = ForkedProcess.run(withLauncher(tool), LIMIT);
     if (format.exitCode() != 0) {
       throw new IllegalStateException("Kafka's data folder was not formatted: " + format.all());
     }

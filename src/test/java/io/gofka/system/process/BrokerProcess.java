@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** What the two kinds of broker process have in common. */
 public abstract class BrokerProcess implements Broker {
@@ -24,8 +25,10 @@ public abstract class BrokerProcess implements Broker {
   final Path folder;
   private final Path logFile;
   private final int port = Ports.free();
+  private UnaryOperator<List<String>> launcher = UnaryOperator.identity();
   private ForkedProcess process;
   private int logBefore;
+  private int auditedLength;
 
   BrokerProcess(BrokerSettings settings) {
     this.settings = settings;
@@ -42,6 +45,15 @@ public abstract class BrokerProcess implements Broker {
 
   Map<String, String> environment() {
     return Map.of();
+  }
+
+  /** The launcher changes the command line of each program that uses the data folder. */
+  void launchWith(UnaryOperator<List<String>> newLauncher) {
+    launcher = newLauncher;
+  }
+
+  List<String> withLauncher(List<String> command) {
+    return launcher.apply(command);
   }
 
   @Override
@@ -92,7 +104,7 @@ public abstract class BrokerProcess implements Broker {
     }
     logBefore = log().length();
     try {
-      List<String> command = settings.place().orElse(ALONE).onHost(command());
+      List<String> command = settings.place().orElse(ALONE).onHost(withLauncher(command()));
       process = ForkedProcess.logging(command, environment(), logFile);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -160,8 +172,20 @@ public abstract class BrokerProcess implements Broker {
     if (isRunning()) {
       stop();
     }
-    LogAudit.check(log(), allowedInLog, logFile);
+    auditLog();
     TestFolders.delete(dataDir());
+  }
+
+  /** Examines the lines that are neither examined nor excused yet. */
+  void auditLog() {
+    String log = log();
+    LogAudit.check(log.substring(auditedLength), allowedInLog, logFile);
+    auditedLength = log.length();
+  }
+
+  /** No audit examines the lines that have been written since the last audit. */
+  void excuseLog() {
+    auditedLength = log().length();
   }
 
   private String tailOfLog() {

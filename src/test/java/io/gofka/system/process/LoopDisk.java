@@ -52,29 +52,57 @@ final class LoopDisk {
   }
 
   /**
-   * Shuts the file system down without writing its dirty pages or its journal.
+   * Opens the folder on which the file system is mounted.
    *
    * @throws IllegalArgumentException if the folder is on any other file system
    */
-  void shutDown(Path folder) throws IOException {
+  Mount open(Path folder) throws IOException {
+    int descriptor;
     try (Arena arena = Arena.ofConfined()) {
-      int descriptor = call(OPEN, arena.allocateFrom(folder.toString()), O_RDONLY);
-      if (descriptor < 0) {
-        throw new IOException(folder + " can't be opened");
+      descriptor = call(OPEN, arena.allocateFrom(folder.toString()), O_RDONLY);
+    }
+    if (descriptor < 0) {
+      throw new IOException(folder + " can't be opened");
+    }
+    var mount = new Mount(descriptor);
+    try {
+      // A shutdown would stop the machine's own file system just as well. The check uses the
+      // descriptor, because the path can lead elsewhere after an unmount.
+      if (!holds(mount.root())) {
+        throw new IllegalArgumentException(folder + " is not on the loop device of " + image);
       }
-      try {
-        // The call would stop the machine's own file system just as well. The check uses the
-        // descriptor, because the path can lead elsewhere after an unmount.
-        if (!holds(Path.of("/proc/self/fd/" + descriptor))) {
-          throw new IllegalArgumentException(folder + " is not on the loop device of " + image);
-        }
+      return mount;
+    } catch (IOException | RuntimeException failure) {
+      mount.close();
+      throw failure;
+    }
+  }
+
+  /** Delays the unmount, which would write all that is unsynced, until it is closed. */
+  final class Mount implements AutoCloseable {
+    private final int descriptor;
+
+    private Mount(int descriptor) {
+      this.descriptor = descriptor;
+    }
+
+    Path root() {
+      return Path.of("/proc/self/fd/" + descriptor);
+    }
+
+    /** Shuts the file system down without writing its dirty pages or its journal. */
+    void shutDown() throws IOException {
+      try (Arena arena = Arena.ofConfined()) {
         var flags = arena.allocateFrom(JAVA_INT, EXT4_GOING_FLAGS_NOLOGFLUSH);
         if (call(IOCTL, descriptor, EXT4_IOC_SHUTDOWN, flags) != 0) {
           throw new IOException("the file system in " + image + " can't be shut down");
         }
-      } finally {
-        call(CLOSE, descriptor);
       }
+    }
+
+    @Override
+    public void close() {
+      call(CLOSE, descriptor);
     }
   }
 

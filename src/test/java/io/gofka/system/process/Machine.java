@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import io.gofka.support.Hang;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -8,12 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -24,49 +24,55 @@ import java.util.stream.Stream;
  * in {@link Broker#dataDir}, where the mount hides it from the node.
  */
 public final class Machine {
-  private static final String SCRIPT =
+  private static final String MOUNT_AND_RUN =
       """
-      #!/bin/sh
-      exec unshare --mount --propagation private sh -ec '
-        mount -o loop "$1" "$2"
-        mount --bind "$3" /proc/sys/kernel/random/boot_id
-        shift 3
-        exec "$@"' sh %s "$@"
+      mount -o loop "$1" "$2"
+      mount --bind "$3" /proc/sys/kernel/random/boot_id
+      shift 3
+      exec "$@"
       """;
 
-  private final Broker node;
+  /** Far shorter than the steps of a stop. */
+  private static final long WATCH_NANOS = 200_000;
+
+  private final BrokerProcess node;
   private final LoopDisk disk;
   private final Path bootId;
 
-  /** The caller starts and closes the {@link #node}. */
-  public Machine(BrokerSettings settings) {
-    Path folder = TestFolders.create("machine");
-    Path script = folder.resolve("start");
-    bootId = folder.resolve("boot_id");
-    node = GofkaProcess.byScript(settings, script, Map.of());
+  /** The caller starts and closes the node. */
+  public Machine(BrokerProcess node) {
+    this.node = node;
+    bootId = node.folder.resolve("boot_id");
     try {
       disk = new LoopDisk(Files.createDirectories(node.dataDir()).resolve("disk.img"));
-      Files.writeString(script, SCRIPT.formatted(scriptArguments(settings)));
-      Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
       changeBootId();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+    node.launchWith(this::withMounts);
+    if (node instanceof ApacheKafkaProcess) {
+      // Kafka refuses a log directory with a folder that is no partition.
+      String folder = node.dataDir().resolve("lost+found").toString();
+      LoopDisk.run(withMounts(List.of("rmdir", folder)).toArray(String[]::new));
+    }
   }
 
-  private String scriptArguments(BrokerSettings settings) {
-    var options = new ArrayList<>(settings.jvmOptions());
-    options.addAll(ClassArchive.options());
-    options.addAll(List.of("-jar", GofkaProcess.jar().toString()));
-    return Stream.concat(
-            Stream.of(disk.image(), node.dataDir(), bootId).map(Path::toString),
-            Java.command(settings.heap(), options).stream())
-        .map(word -> "'" + word.replace("'", "'\\''") + "'")
-        .collect(Collectors.joining(" "));
+  private List<String> withMounts(List<String> command) {
+    disk.awaitDetached();
+    var all = new ArrayList<>(List.of("unshare", "--mount", "--propagation", "private"));
+    all.addAll(List.of("sh", "-ec", MOUNT_AND_RUN, "sh"));
+    Stream.of(disk.image(), node.dataDir(), bootId).map(Path::toString).forEach(all::add);
+    all.addAll(command);
+    return all;
   }
 
   public Broker node() {
     return node;
+  }
+
+  /** Makes all that the running node has written durable. */
+  public void sync() throws IOException {
+    LoopDisk.run("sync", "--file-system", mountedDataDir().toString());
   }
 
   /** The node's next start looks like the first one after a reboot. */
@@ -91,12 +97,58 @@ public final class Machine {
   public static void cutPower(List<Machine> machines) throws IOException {
     try {
       for (Machine machine : machines) {
-        machine.disk.shutDown(machine.mountedDataDir());
+        try (var mount = machine.disk.open(machine.mountedDataDir())) {
+          mount.shutDown();
+        }
       }
     } finally {
       machines.forEach(machine -> machine.node.kill());
     }
-    machines.forEach(machine -> machine.disk.awaitDetached());
+  }
+
+  /** The disk loses its unsynced writes and fails. Then the node gets SIGTERM, and ends. */
+  public void failDiskAndStop() throws IOException {
+    endWithErrors(
+        mount -> {
+          mount.shutDown();
+          node.terminate();
+        });
+  }
+
+  /**
+   * The node gets SIGTERM, and ends. Its disk loses its unsynced writes and fails as soon as the
+   * file is written or deleted, and at the latest when the process has ended.
+   *
+   * @param file relative to the data directory
+   */
+  public void stopAndFailDiskAt(String file) throws IOException {
+    endWithErrors(
+        mount -> {
+          File watched = mount.root().resolve(file).toFile();
+          long before = watched.lastModified();
+          long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
+          node.terminate();
+          while (watched.lastModified() == before
+              && node.isRunning()
+              && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(WATCH_NANOS);
+          }
+          mount.shutDown();
+        });
+  }
+
+  private interface Ending {
+    void begin(LoopDisk.Mount mount) throws IOException;
+  }
+
+  /** The node may log errors, and end with any exit code. */
+  private void endWithErrors(Ending ending) throws IOException {
+    node.auditLog();
+    try (var mount = disk.open(mountedDataDir())) {
+      ending.begin(mount);
+      Await.until("the node has ended", () -> !node.isRunning());
+    }
+    node.excuseLog();
   }
 
   /** The files and folders on the disk of the running node. */

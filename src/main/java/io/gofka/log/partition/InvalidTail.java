@@ -22,6 +22,9 @@ import java.util.zip.CRC32C;
 final class InvalidTail {
   private static final int CHUNK_BYTES = BatchScanner.SCAN_CHUNK_BYTES;
 
+  /** So many zeros in a row may be a part of a sector that was never written. */
+  private static final int LOST_ZEROS = 16;
+
   private final DiskFile file;
   private final long offset;
   private final long from;
@@ -88,6 +91,40 @@ final class InvalidTail {
   /** Whether a batch with its CRC right follows the damage. */
   boolean hasIntactBatch() throws IOException {
     return new DamagedFile(file).find((int) from, this::mayBeHeader) < end;
+  }
+
+  /**
+   * Whether an intact batch with records from this offset on follows damage that no power failure
+   * explains. Such a batch may be synced, even if no file says so yet.
+   */
+  boolean hidesRecordsFrom(long firstOffset) throws IOException {
+    var damaged = new DamagedFile(file);
+    int intact = damaged.find((int) from, this::mayBeHeader);
+    return intact < end
+        && !mayBeLostWrite(damaged, intact)
+        && damaged.find(intact, it -> mayBeHeader(it) && it.nextOffset() > firstOffset) < end;
+  }
+
+  /**
+   * What a write has not brought to the disk reads as zeros. These are few only at the write's
+   * beginning, where they lower the base offset, or at its end. A batch usually ends with one zero.
+   */
+  private boolean mayBeLostWrite(DamagedFile damaged, int to) throws IOException {
+    if (to - from < Long.BYTES
+        || Long.compareUnsigned(damaged.read((int) from, Long.BYTES).readLong(), offset) < 0) {
+      return true;
+    }
+    int zeros = 0;
+    for (long at = from; at < to; at += CHUNK_BYTES) {
+      ByteBuf chunk = damaged.read((int) at, (int) Math.min(CHUNK_BYTES, to - at));
+      while (chunk.isReadable()) {
+        zeros = chunk.readByte() == 0 ? zeros + 1 : 0;
+        if (zeros == LOST_ZEROS) {
+          return true;
+        }
+      }
+    }
+    return zeros > 1;
   }
 
   private boolean mayBeHeader(RecordBatch header) {

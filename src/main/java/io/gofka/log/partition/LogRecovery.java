@@ -154,7 +154,7 @@ public final class LogRecovery {
    * The caller replays the journal, and then syncs the log.
    *
    * @param offset from where the journal has all acknowledged records. From there on, recovery cuts
-   *     off a torn end without a copy or a warning.
+   *     off an end that a power failure can have torn without a copy or a warning.
    * @param endOffset of the journal's last entry for this log; 0 if there is none
    */
   public LogRecovery restoredFrom(LongSupplier offset, long endOffset) {

@@ -643,8 +643,10 @@ final class SegmentRecovery {
     DiskFile file = disk.open(segment.path());
     try {
       verifyBefore(file, found);
-      if (segment.endOffset() < restoredFrom.getAsLong()) {
-        prepareCut(new InvalidTail(file, segment, found.fileSize), segment, torn, next);
+      var tail = new InvalidTail(file, segment, found.fileSize);
+      if (segment.endOffset() < restoredFrom.getAsLong()
+          || (!found.isUnreadable && tail.hidesRecordsFrom(journaledEndOffset))) {
+        prepareCut(tail, segment, torn, next);
       }
       file.truncate(segment.sizeBytes());
       segment.writtenMs().ifPresent(writtenMs -> disk.noteWritten(segment.path(), writtenMs));
@@ -713,7 +715,7 @@ final class SegmentRecovery {
    * journal has their acknowledged records.
    */
   private void setAside(List<Long> baseOffsets, long endOffset) throws IOException {
-    boolean areKept = endOffset < restoredFrom.getAsLong();
+    boolean areKept = hasCutDamage || endOffset < restoredFrom.getAsLong();
     if (areKept) {
       LOG.warn(
           "{}: segments {} are renamed and not used: the segment before them has lost its end, which was not synced",

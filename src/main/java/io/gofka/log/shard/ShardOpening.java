@@ -424,7 +424,7 @@ final class ShardOpening {
       return Long.MAX_VALUE;
     }
     JournalContent journal = journals.found(partition.directory());
-    // A log without an entry has acknowledged nothing since its synced offset was stored.
+    // The note of a sync can be missing too: see InvalidTail.hidesRecordsFrom.
     boolean mayBeTorn = journal.isWhole() && pastOf(next).mayHaveLostPower();
     return journal.restoresFrom(partition.id()).orElse(mayBeTorn ? 0 : Long.MAX_VALUE);
   }

@@ -41,6 +41,9 @@ public final class LogFiles {
   /** With a file's number, next to the partitions' folders. */
   public static final String JOURNAL = "journal.";
 
+  /** An empty file next to the partitions' folders: both files of the journal must exist. */
+  public static final String JOURNAL_IN_USE = "run.journal";
+
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";

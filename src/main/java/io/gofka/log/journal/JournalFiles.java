@@ -3,6 +3,7 @@ package io.gofka.log.journal;
 import static io.gofka.log.journal.JournalFormat.FILES;
 import static io.gofka.log.journal.JournalFormat.PAGE_BYTES;
 
+import io.gofka.log.disk.LogFiles;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
@@ -57,6 +58,8 @@ final class JournalFiles {
       disk.replace(JournalFormat.name(file), JournalFormat.header(salt));
       resized(file, PAGE_BYTES);
     }
+    disk.open(LogFiles.JOURNAL_IN_USE).release();
+    disk.syncFolder(Disk.ROOT);
   }
 
   /** Fits the files to the free space, and returns the size from which a file is full. */
@@ -117,6 +120,8 @@ final class JournalFiles {
 
   /** After a crash in between, the files have different salts, or only the first one is left. */
   void delete() throws IOException {
+    disk.delete(LogFiles.JOURNAL_IN_USE);
+    disk.syncFolder(Disk.ROOT);
     if (sizes[0] > 0) {
       try (DiskFile first = disk.openToWrite(JournalFormat.name(0))) {
         first.write(Unpooled.wrappedBuffer(JournalFormat.header(salt + 1)), 0, PAGE_BYTES, 0);

@@ -4,6 +4,7 @@ import static io.gofka.log.journal.JournalFormat.FILES;
 import static io.gofka.log.journal.JournalFormat.PAGE_BYTES;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.journal.JournalFormat.BlockHeader;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
@@ -58,12 +59,14 @@ public final class JournalScan {
         addSalt(file, salts);
       }
     }
-    if (files.isEmpty() || salts.size() > 1) {
+    boolean wasInUse = names.contains(LogFiles.JOURNAL_IN_USE);
+    if ((files.isEmpty() && !wasInUse) || salts.size() > 1) {
       return new JournalContent(Map.of(), !files.isEmpty(), false, sizeBytes);
     }
     boolean isWhole = !salts.isEmpty() && readBlocks(salts.iterator().next());
     // A crash while the files are created leaves only the first one, without blocks.
-    boolean lacksFile = files.size() < FILES && (!blocks.isEmpty() || !files.containsKey(0));
+    boolean lacksFile =
+        files.size() < FILES && (wasInUse || !blocks.isEmpty() || !files.containsKey(0));
     boolean isDamaged = !isWhole || lacksFile;
     if (isDamaged) {
       LOG.error(

@@ -13,7 +13,8 @@
  *
  * <p>{@code journal.0} and {@code journal.1} lie beside the partitions' folders, and are
  * overwritten in turn, which needs no commit of the file system. A clean stop deletes them. {@link
- * JournalFormat} has their bytes.
+ * JournalFormat} has their bytes. The empty file {@code run.journal} is created after them and
+ * deleted before them, so a start can tell their loss from a clean stop.
  *
  * <p>When a file is full or half an hour old, the other file takes over, and a <em>checkpoint</em>
  * begins: every log with entries syncs its segments. A start and a failure of the journal are

@@ -117,6 +117,21 @@ class SyncMeasuresTest {
     assertTrue(measured().wasJournalDamaged());
   }
 
+  @Test
+  void lossOfBothFilesIsReportedOnce() throws IOException {
+    append("a", 0);
+    SortedMap<String, byte[]> files = disk.image();
+    files.keySet().removeIf(name -> name.startsWith(LogFiles.JOURNAL));
+    disk.restore(files);
+
+    fixture.start();
+    assertTrue(measured().wasJournalDamaged());
+
+    disk.kill();
+    fixture.start();
+    assertFalse(measured().wasJournalDamaged());
+  }
+
   /** Returns the size of the batch. */
   private long append(String value, long syncMs) {
     long before = fixture.log(orders).sizeBytes();

@@ -86,6 +86,11 @@ public final class JournalChain {
     return places[index] % JournalFormat.FILES;
   }
 
+  /** Whether the chain has all records of the log, so that it can replace a lost folder. */
+  public boolean hasWholeLog() {
+    return hasBatches() && unbrokenFrom == 0;
+  }
+
   public boolean hasBatches() {
     return count > 0;
   }

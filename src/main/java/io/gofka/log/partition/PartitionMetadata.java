@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Kafka's {@code partition.metadata}: the topic id of the partition that a folder belongs to. A
@@ -19,6 +21,11 @@ import java.util.UUID;
 public final class PartitionMetadata {
   static final int MAX_BYTES = 1024;
   private static final String TOPIC_ID = "topic_id: ";
+
+  private static final Pattern OWNER_FILE =
+      Pattern.compile(
+          "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\.\\d+"
+              + Pattern.quote(LogFiles.OWNER));
 
   /** Files whose stamp is valid only for the topic id with which they were written. */
   private static final List<String> STAMPED =
@@ -108,6 +115,15 @@ public final class PartitionMetadata {
       throws IOException {
     disk.write(LogFiles.in(folder, ownerFile(partition)), new byte[0]);
     disk.write(LogFiles.in(folder, LogFiles.PARTITION_METADATA), encode(partition));
+  }
+
+  /** The topic id in the name of the folder's {@link LogFiles#OWNER} file. */
+  static Optional<UUID> ownerOf(Disk disk, String folder) throws IOException {
+    return disk.list(folder).stream()
+        .map(OWNER_FILE::matcher)
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(name -> UUID.fromString(name.group(1)));
   }
 
   private static String ownerFile(TopicIdPartition partition) {

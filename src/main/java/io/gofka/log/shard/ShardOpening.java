@@ -9,6 +9,7 @@ import io.gofka.log.journal.JournalContent;
 import io.gofka.log.partition.DamagedPlace;
 import io.gofka.log.partition.DamagedPlaceException;
 import io.gofka.log.partition.JournalReplay;
+import io.gofka.log.partition.JournaledFolders;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.LogPast;
@@ -39,6 +40,7 @@ import io.gofka.log.shard.table.ShardLimits;
 import io.gofka.log.shard.table.ShardPartition;
 import io.gofka.log.shard.work.ShardFailures;
 import io.gofka.log.shard.work.ShardWork;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
@@ -234,7 +236,7 @@ final class ShardOpening {
                 journals
                     .found(directory)
                     .chain(partition.id())
-                    .filter(chain -> chain.hasBatches() && chain.unbrokenFrom() == 0)
+                    .filter(JournalChain::hasWholeLog)
                     .isPresent())
         .findFirst();
   }
@@ -433,17 +435,15 @@ final class ShardOpening {
   private void replay(Place stray) {
     PartitionFolder folder = stray.folder();
     JournalContent journal = journals.found(stray.directory());
-    Optional<TopicIdPartition> journaled =
-        folder
-            .topicId()
-            .filter(id -> !table.image().wasDeleted(id))
-            .map(id -> new TopicIdPartition(id, folder.topic(), folder.partition()))
-            .filter(id -> journal.chain(id).isPresent());
+    Disk disk = stray.directory().disk();
     try {
+      Optional<TopicIdPartition> journaled =
+          JournaledFolders.identify(
+                  disk, journal, folder, table.image().topic(folder.topic()).map(TopicImage::id))
+              .filter(id -> !table.image().wasDeleted(id.topicId()))
+              .filter(id -> journal.chain(id).isPresent());
       if (journaled.isPresent()) {
-        JournalReplay.openAndSync(
-                stray.directory().disk(), journaled.get(), journal, loop.timestampMs())
-            .closeFiles();
+        JournalReplay.openAndSync(disk, journaled.get(), journal, loop.timestampMs()).closeFiles();
       }
     } catch (IOException failure) {
       LOG.warn("{} is set aside without the journal's records: {}", stray, failure.toString());

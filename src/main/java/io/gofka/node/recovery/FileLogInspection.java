@@ -11,6 +11,7 @@ import io.gofka.log.disk.LogFiles;
 import io.gofka.log.journal.JournalContent;
 import io.gofka.log.journal.JournalScan;
 import io.gofka.log.partition.JournalReplay;
+import io.gofka.log.partition.JournaledFolders;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogDirectory.PartitionFolder;
 import io.gofka.log.partition.PartitionLog;
@@ -55,12 +56,16 @@ record FileLogInspection(
    * Blocks on the disks.
    *
    * @param directories with the partitions' folders
+   * @param assigned the node's replicas according to its own metadata, if it still has that
    */
-  static FileLogInspection of(List<Disk> directories, long timestampMs) throws IOException {
+  static FileLogInspection of(
+      List<Disk> directories, List<TopicIdPartition> assigned, long timestampMs)
+      throws IOException {
     SortedMap<String, Place> places = new TreeMap<>();
     SortedSet<String> unusable = new TreeSet<>();
     for (Disk disk : directories) {
       JournalContent journal = JournalScan.read(disk);
+      restoreFolders(disk, journal, assigned);
       Map<TopicPartition, Long> watermarks = WatermarkCheckpoint.readAll(disk);
       for (PartitionFolder folder : LogDirectory.open(disk, (topic, index) -> true).folders()) {
         if (folder.topicId().isEmpty()) {
@@ -89,6 +94,16 @@ record FileLogInspection(
       disk.syncFolder(Disk.ROOT);
     }
     return new FileLogInspection(logs, List.copyOf(unusable), firstBatches, strays(directories));
+  }
+
+  private static void restoreFolders(
+      Disk disk, JournalContent journal, List<TopicIdPartition> assigned) throws IOException {
+    for (TopicIdPartition partition : assigned) {
+      JournaledFolders.restore(disk, journal, partition);
+    }
+    for (PartitionFolder folder : LogDirectory.open(disk, (topic, index) -> true).folders()) {
+      JournaledFolders.identify(disk, journal, folder, Optional.empty());
+    }
   }
 
   private static List<String> strays(List<Disk> directories) throws IOException {

@@ -12,12 +12,14 @@ import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_T
 import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
 
 import io.gofka.common.Clock;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.disk.CaseSensitiveDisk;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.QuorumHistory;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.FileKnownEntry;
 import io.gofka.metadata.raft.HardState;
 import io.gofka.metadata.raft.LogDamagedException;
@@ -149,7 +151,8 @@ public final class FileNodeRecovery implements AutoCloseable {
     for (Disk logDisk : logDisks) {
       FileRecoveryMarks.read(logDisk, FileRecoveryMarks.OF_LOGS).ifPresent(marks::add);
     }
-    FileLogInspection found = FileLogInspection.of(logDisks, clock.timestampMs());
+    FileLogInspection found =
+        FileLogInspection.of(logDisks, replicasIn(stored), clock.timestampMs());
     SortedMap<String, String> settings = new TreeMap<>();
     TOPIC_KEYS.forEach(key -> settings.put(key.name(), config.kafka().get(key).toString()));
     var applied = new FileKnownEntry(logDisks);
@@ -210,6 +213,20 @@ public final class FileNodeRecovery implements AutoCloseable {
     return offsetOf(copy) > offsetOf(log.metadata())
         ? new StoredMetadata(copy, 0, copy.orElseThrow().image().quorumHistory())
         : log;
+  }
+
+  private List<TopicIdPartition> replicasIn(StoredMetadata stored) {
+    ClusterImage image = stored.metadata().map(MetadataExport::image).orElse(ClusterImage.EMPTY);
+    int brokerId = image.numericId(server.nodeId()).orElse(-1);
+    List<TopicIdPartition> replicas = new ArrayList<>();
+    for (TopicImage topic : image.topicsByName().values()) {
+      for (int i = 0; i < topic.partitions().size(); i++) {
+        if (topic.partitions().get(i).replicas().contains(brokerId)) {
+          replicas.add(topic.partition(i));
+        }
+      }
+    }
+    return replicas;
   }
 
   private static long offsetOf(Optional<MetadataExport> metadata) {

@@ -10,6 +10,7 @@ import io.gofka.log.QuietRecovery;
 import io.gofka.log.aside.SetAsideFolder;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogState;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -108,6 +110,33 @@ class JournalFoldersTest {
 
       assertSetAside(batches, disk);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void folderThatAStartSetsAsideGetsItsLostIdAndRecords(boolean hasOwnerFile) throws IOException {
+    var disk = new MemoryDisk();
+    var fixture = new ShardFixture(disk);
+    fixture.withJournals(ShardFixture.LARGE_JOURNAL);
+    fixture.change(TOPIC, Map.of("gofka.durability", "fsync"));
+    fixture.start();
+    assertEquals(ErrorCode.NONE, fixture.errorOfAppend(ID, "journaled"));
+    byte[] batches = disk.content(SEGMENT).clone();
+    SortedMap<String, byte[]> files = disk.image();
+    files.replaceAll((name, bytes) -> name.startsWith(ID + "/") ? new byte[0] : bytes);
+    files.keySet().removeIf(name -> !hasOwnerFile && name.endsWith(LogFiles.OWNER));
+    disk.restore(files);
+    var elsewhere = new PartitionImage(List.of(2), List.of(2), 2, 1, 1);
+    fixture.unseen(
+        hasOwnerFile
+            ? ClusterImage.EMPTY
+            : Images.with(
+                fixture.image(), new TopicImage(TOPIC.id(), ID.topic(), List.of(elsewhere))));
+
+    fixture.start();
+
+    assertSetAside(batches, disk);
+    assertEquals(ID, SetAsideFolder.list(disk).getFirst().note().partition());
   }
 
   @Test

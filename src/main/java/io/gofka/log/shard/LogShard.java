@@ -333,7 +333,7 @@ public final class LogShard {
     measurements =
         () ->
             new ShardMeasurement(
-                table, loop, leading, writes, directories, replication, pace, resources.journals());
+                table, loop, leading, writes, directories, replication, pace, resources.journals(), journals::awaitedLog);
   }
 
   // ---- for the verticle and for tests

@@ -160,7 +160,8 @@ final class OwnDescription {
 
   private static void addSyncTrouble(DescribedDirectory directory, Map<String, SyncMeasures> all) {
     SyncMeasures syncs = all.getOrDefault(directory.path(), SyncMeasures.NONE);
-    var trouble = new SyncTrouble(syncs.slowMeanMs(), syncs.wasJournalDamaged());
+    var trouble =
+        new SyncTrouble(syncs.slowMeanMs(), syncs.wasJournalDamaged(), syncs.awaitedLog());
     if (!trouble.equals(SyncTrouble.NONE)) {
       directory.unknownTaggedFields(GofkaField.SYNC_TROUBLE.of(trouble));
     }

@@ -15,6 +15,7 @@ import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
 import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeMetricsTest {
@@ -59,7 +60,9 @@ class NodeMetricsTest {
 
   @Test
   void shardsAddUpTheirSyncsAndShareTheJournal() {
-    var syncs = new SyncMeasures(new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, false);
+    var syncs =
+        new SyncMeasures(
+            new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, false, Optional.empty());
     LogMeasures shard = shard(new DirectoryMeasures("/a", false, Map.of(), 0, syncs), false, 0);
     String text = NodeMetrics.text(List.of(shard, shard), List.of(), JVM);
     assertHas(text, "gofka_log_syncs_total{directory=\"/a\",target=\"journal\"} 6");

@@ -1,6 +1,7 @@
 package io.gofka.log.shard.append;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.journal.Journal;
 import io.gofka.log.shard.table.PartitionTable;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
@@ -64,6 +66,7 @@ final class JournalCheckpoints {
   private final SequencedSet<ShardPartition> due = new LinkedHashSet<>();
   private final Set<ShardPartition> postponed = new LinkedHashSet<>();
   private final List<ShardPartition> syncing = new ArrayList<>();
+  private Optional<TopicIdPartition> awaitedLog = Optional.empty();
   private int dueAtBegin;
   private long checkpoint;
   private long pauses;
@@ -146,18 +149,32 @@ final class JournalCheckpoints {
     if (isWaiting || !syncing.isEmpty() || table.isStopping()) {
       return;
     }
-    pauses = postponed.isEmpty() ? 0 : pauses + 1;
-    if (pauses == PAUSES_UNTIL_WARNING) {
-      LOG.warn(
-          "The journal in {} waits until {} can be synced, and other partitions may be slower meanwhile. See `gofka doctor`",
-          directory,
-          postponed.iterator().next().id());
-    }
+    noteAwaitedLog();
     if (!postponed.isEmpty()) {
       pause();
     } else if (journal.onLogsSynced(table.shard(), checkpoint)) {
       end();
     }
+  }
+
+  private void noteAwaitedLog() {
+    pauses = postponed.isEmpty() ? 0 : pauses + 1;
+    awaitedLog =
+        postponed.stream()
+            .findFirst()
+            .filter(_ -> pauses >= PAUSES_UNTIL_WARNING)
+            .map(ShardPartition::id);
+    if (pauses == PAUSES_UNTIL_WARNING) {
+      LOG.warn(
+          "The journal in {} waits until {} can be synced, and other partitions may be slower meanwhile. See `gofka doctor`",
+          directory,
+          awaitedLog.orElseThrow());
+    }
+  }
+
+  /** A log that can't be opened or synced, if the checkpoint has waited a minute for such logs. */
+  Optional<TopicIdPartition> awaitedLog() {
+    return awaitedLog;
   }
 
   private boolean isBehind() {

@@ -1,6 +1,7 @@
 package io.gofka.log.shard.append;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.SyncWaits;
 import io.gofka.log.journal.Journal;
@@ -78,6 +79,10 @@ final class ShardJournal {
 
   JournalContent found() {
     return journal.found();
+  }
+
+  Optional<TopicIdPartition> awaitedLog() {
+    return checkpoints.awaitedLog();
   }
 
   void start() {

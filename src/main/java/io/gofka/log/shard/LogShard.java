@@ -24,6 +24,7 @@ import io.gofka.log.shard.cleaning.SegmentHolds;
 import io.gofka.log.shard.cleaning.ShardCleaning;
 import io.gofka.log.shard.damage.ShardBitFlips;
 import io.gofka.log.shard.damage.ShardDamage;
+import io.gofka.log.shard.directory.JournaledEnd;
 import io.gofka.log.shard.directory.LogMove;
 import io.gofka.log.shard.directory.RemovedReplicas;
 import io.gofka.log.shard.directory.SetAsideExpiry;
@@ -333,7 +334,15 @@ public final class LogShard {
     measurements =
         () ->
             new ShardMeasurement(
-                table, loop, leading, writes, directories, replication, pace, resources.journals(), journals::awaitedLog);
+                table,
+                loop,
+                leading,
+                writes,
+                directories,
+                replication,
+                pace,
+                resources.journals(),
+                journals::awaitedLog);
   }
 
   // ---- for the verticle and for tests
@@ -649,6 +658,9 @@ public final class LogShard {
     appends.proceed(partition);
     reads.wake(partition);
     work.abandon(partition);
+    if (!table.image().wasDeleted(partition.id().topicId())) {
+      JournaledEnd.sync(partition, work); // At once: no checkpoint waits for a log that is gone.
+    }
     holds.afterRelease(partition.id(), () -> removed.remove(partition, isSpare));
   }
 

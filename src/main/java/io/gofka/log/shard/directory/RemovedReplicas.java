@@ -2,7 +2,6 @@ package io.gofka.log.shard.directory;
 
 import io.gofka.common.Loggers;
 import io.gofka.log.aside.SetAsideReason;
-import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.directory.RemainingReplicas.Verdict;
@@ -12,9 +11,7 @@ import io.gofka.log.shard.tier.ShardTier;
 import io.gofka.log.shard.work.ShardWork;
 import io.gofka.log.tier.LastCopyCheck;
 import io.gofka.platform.bus.Loop;
-import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -63,9 +60,6 @@ public final class RemovedReplicas {
     }
     directories.removed(partition.directory());
     Optional<PartitionLog> log = partition.anyLog();
-    if (!table.image().wasDeleted(partition.id().topicId())) {
-      log.filter(removed -> removed.durability().needsJournal()).ifPresent(this::sync);
-    }
     log.ifPresent(PartitionLog::closeFiles);
     if (log.isPresent() && !log.get().isOnDisk()) {
       folders.release(folder);
@@ -74,25 +68,6 @@ public final class RemovedReplicas {
       Runnable remove = () -> removeUnlessLastCopy(partition, directory, log, isSpare);
       // The write in progress may be creating the folder.
       partition.appends().whenNotWriting(() -> work.afterRunningTasks(partition, remove));
-    }
-  }
-
-  /** The folder may be set aside, where no replay of the journal reaches it. */
-  private void sync(PartitionLog log) {
-    Consumer<Throwable> warn =
-        failure ->
-            LOG.warn("{}: failed to sync the removed log: {}", log.partition(), failure.toString());
-    try {
-      DiskTask flush = log.flush();
-      work.inOrder(
-          () -> {
-            flush.run();
-            return true;
-          },
-          _ -> {},
-          warn);
-    } catch (IOException failure) {
-      warn.accept(failure);
     }
   }
 

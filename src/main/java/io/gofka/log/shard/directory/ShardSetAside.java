@@ -7,7 +7,6 @@ import io.gofka.log.aside.SetAsideFolder.Kind;
 import io.gofka.log.aside.SetAsideNote;
 import io.gofka.log.aside.SetAsideReason;
 import io.gofka.log.aside.SetAsideRules;
-import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.table.PartitionTable;
@@ -16,7 +15,6 @@ import io.gofka.log.shard.work.ShardWork;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.bus.Loop;
 import io.gofka.platform.disk.Disk;
-import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -232,15 +230,9 @@ public final class ShardSetAside {
   private void replaceDamaged(
       ShardPartition partition, PartitionImage state, SetAsideReason reason) {
     UUID unique = uniqueIds.get();
-    boolean needsJournal =
-        partition.anyLog().filter(log -> log.durability().needsJournal()).isPresent();
+    JournaledEnd.sync(partition, work);
     work.inOrder(
-        () -> {
-          if (needsJournal) {
-            syncDamaged(partition);
-          }
-          return moveDamaged(partition, state, reason, unique);
-        },
+        () -> moveDamaged(partition, state, reason, unique),
         name -> {
           if (LogDirectory.isDeleted(name)) {
             folders.delete(partition.directory(), name);
@@ -268,25 +260,6 @@ public final class ShardSetAside {
     expiry.watch(
         partition.directory(),
         Kind.EXPIRING.nameFor(LogDirectory.folderOf(partition.id()), unique));
-  }
-
-  /**
-   * On the worker. No replay of the journal reaches a folder that is set aside. A failure must not
-   * keep the log from being copied again.
-   */
-  private static void syncDamaged(ShardPartition partition) {
-    Disk disk = partition.directory().disk();
-    String folder = LogDirectory.folderOf(partition.id());
-    try {
-      for (String name : disk.list(folder)) {
-        try (DiskFile file = disk.open(LogFiles.in(folder, name))) {
-          file.sync();
-        }
-      }
-      disk.syncFolder(folder);
-    } catch (IOException failure) {
-      LOG.warn("{}: failed to sync the damaged log: {}", partition.id(), failure.toString());
-    }
   }
 
   /** On the worker; returns the folder's new name. */

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 public final class LastingAlerts {
   private static final Path RULES = Path.of("conf/prometheus-alerts.yaml").toAbsolutePath();
   private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(?:\\{(.*)})? (\\S+)$");
-  private static final Pattern ALERT = Pattern.compile("ALERTS\\{[^}]*}");
+  private static final Pattern ALERT = Pattern.compile("alertname=[^}]*");
 
   /** Longer than the rules' windows for recent events. */
   private static final int MINUTES = 15;

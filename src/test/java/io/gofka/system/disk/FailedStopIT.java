@@ -40,7 +40,10 @@ class FailedStopIT {
 
   private final List<Machine> machines = new ArrayList<>();
 
-  /** When the disk fails. The first moment also hits folders that were never synced. */
+  /**
+   * When the disk fails. The first moment also hits folders that were never synced. The stop skips
+   * its checkpoint if a periodic checkpoint has the same offsets; the disk then fails at the end.
+   */
   private enum Moment {
     LOGS_BEGIN_TO_CLOSE,
     BEFORE_THE_STOP,

@@ -26,7 +26,8 @@ import java.util.TreeMap;
  *       files are changed is no keeper until it is in sync again.
  *   <li>No running replica continues a new leader's log with committed batches.
  *   <li>A partition has a leader while a keeper runs that can't have lost a write.
- *   <li>An election loses no committed batch below the safe end offset that it records.
+ *   <li>An election loses no committed batch below the safe end offset that it records, and no
+ *       committed batch of a log that ends at or below the safe end offset for its last epoch.
  * </ol>
  *
  * <p>Rules 2 and 4 don't hold after a change of files that leaves no trace, such as the rollback to
@@ -278,6 +279,9 @@ final class CopyHistory {
     for (SimulatedBroker other : brokers(before.replicas())) {
       List<Batch> theirs = log(other);
       String what = "%s is elected, but %s has".formatted(leader.name(), other.name());
+      if (isUnclean && theirs.contains(lost) && isSafeEnd(theirs.getLast())) {
+        throw violation("no batch of a log with a safe end is lost", what, lost);
+      }
       if (theirs.contains(lost) && keepers.contains(other) && changedWithoutTrace.isEmpty()) {
         throw violation("a keeper's batches are served or awaited", what, lost);
       }
@@ -292,6 +296,11 @@ final class CopyHistory {
     }
     leader.trace("is elected for %s without %s", logs.folder(), lost);
     served.tailMap(lost.baseOffset()).clear();
+  }
+
+  private boolean isSafeEnd(Batch last) {
+    return last.leaderEpoch() < state().leaderEpoch()
+        && last.nextOffset() <= state().safeEndOffsetOfLog(last.leaderEpoch());
   }
 
   /** Whether the running replicas suffice for an election. */

@@ -54,6 +54,16 @@ final class ElectionMutants {
             "!startsOver && ",
             ""),
         new Mutant(
+            "election: the winner's records count for a log of another epoch",
+            "metadata/image/UncleanElection.java",
+            "end.leaderEpoch() == lastEpoch",
+            "true"),
+        new Mutant(
+            "election: the winner's records count for a folder",
+            "log/aside/SetAsideRules.java",
+            "state.safeEndOffsetSince(epoch)",
+            "state.safeEndOffsetOfLog(epoch)"),
+        new Mutant(
             "election: an empty disk is a second log",
             ELECTION,
             "each.log().endOffset() > 0 ||",

@@ -84,12 +84,12 @@ final class LastCopyMutants {
         new Mutant(
             "last copy: an election may have lost any record",
             CHANGE,
-            "markUnclean(winnersSafeEndOffset);",
-            "markUnclean(0);"),
+            "markUnclean(winnersSafeEndOffset, winnersEpochEnds);",
+            "markUnclean(0, List.of());"),
         new Mutant(
             "last copy: an election loses no record",
             CHANGE,
-            "markUnclean(winnersSafeEndOffset);",
-            "markUnclean(Long.MAX_VALUE);"));
+            "markUnclean(winnersSafeEndOffset, winnersEpochEnds);",
+            "markUnclean(Long.MAX_VALUE, List.of());"));
   }
 }

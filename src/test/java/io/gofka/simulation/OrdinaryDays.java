@@ -109,8 +109,12 @@ final class OrdinaryDays {
     away.stop();
     await.accept("brokers stop", () -> Optional.of(away.name()).filter(any -> away.isUp()));
     boolean isByTime = world.chance(0.5);
-    if (!isByTime) {
-      // Only the stored high watermark shows that the election has lost none of its records.
+    boolean hasDiverged =
+        !hasOnlyKeptFolders()
+            || !workload.histories().stream().allMatch(each -> each.othersCover(away));
+    if (!isByTime && hasDiverged) {
+      // The next leader lacks the broker's last records. Only a stored high watermark shows that
+      // they were never committed.
       workload.histories().forEach(each -> awaitCommitted(each, each.endOffsetOn(away)));
       awaitChecks();
     }

@@ -53,22 +53,25 @@ public final class SetAsideRules {
    * election has been compared since that election.
    *
    * @param lastEpoch leader epoch of its last record
-   * @param endOffset {@link Long#MAX_VALUE} if it is unknown
    */
   public static Optional<SetAsideReason> forUncompared(
       PartitionImage state, int lastEpoch, long endOffset) {
-    return mayHaveLostSince(state, lastEpoch) && endOffset > state.safeEndOffsetSince(lastEpoch)
-        ? Optional.of(SetAsideReason.UNCLEAN_ELECTION)
-        : Optional.empty();
+    return keepIf(
+        mayHaveLostSince(state, lastEpoch) && endOffset > state.safeEndOffsetOfLog(lastEpoch));
   }
 
-  /** The same for records that are not in an open log. */
+  /** The same for records that are not in an open log. The epoch of the last record is unknown. */
   public static Optional<SetAsideReason> forFolder(PartitionImage state, SetAsideNote note) {
     // Damage may hide the end of a log. So may a lost note, whose reason is then unknown.
     boolean hasKnownEnd =
         note.reason() == SetAsideReason.DIVERGED || note.reason() == SetAsideReason.COPIED_AGAIN;
-    return forUncompared(
-        state, note.leaderEpoch(), hasKnownEnd ? note.endOffset() : Long.MAX_VALUE);
+    long endOffset = hasKnownEnd ? note.endOffset() : Long.MAX_VALUE;
+    int epoch = note.leaderEpoch();
+    return keepIf(mayHaveLostSince(state, epoch) && endOffset > state.safeEndOffsetSince(epoch));
+  }
+
+  private static Optional<SetAsideReason> keepIf(boolean mayBeLost) {
+    return mayBeLost ? Optional.of(SetAsideReason.UNCLEAN_ELECTION) : Optional.empty();
   }
 
   /** Whether the leader after a change has all committed records of the leader before it. */

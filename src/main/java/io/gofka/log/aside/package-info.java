@@ -16,8 +16,8 @@
  *
  * <p>Records that an unclean election may have lost are always kept. A whole log or an expiring
  * folder can't be lost if it ends at or below the election's {@linkplain
- * io.gofka.metadata.image.UncleanElection safe end offset}. Otherwise, it depends on what the
- * replica gives up:
+ * io.gofka.metadata.image.UncleanElection safe end offset}. Nor can an open log whose last record
+ * the winner had. Otherwise, it depends on what the replica gives up:
  *
  * <ul>
  *   <li>The end of its log, above its high watermark: expiring, or deleted if the replica is in the

@@ -1,5 +1,6 @@
 package io.gofka.metadata.decision;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.metadata.election.InspectedLog;
 import io.gofka.metadata.election.LogElection.Elected;
 import io.gofka.metadata.election.ReportedLog;
@@ -44,7 +45,8 @@ import java.util.function.IntPredicate;
  *       leader or the recovery's choice, which is elected. If the topic allows unclean elections,
  *       any replica is.
  *   <li>Each election outside the ISR and ELR counts as unclean. It loses no record below the high
- *       watermark of a listed replica whose log the winner has.
+ *       watermark of a listed replica whose log the winner has, and no record of a log whose last
+ *       record the winner has.
  *   <li>The leader epoch increases when the leader changes, also to none. As in Kafka since 3.6, it
  *       stays the same when the ISR shrinks. The partition epoch increases with every change.
  * </ol>
@@ -62,6 +64,9 @@ final class PartitionChange {
 
   /** A partition remembers so many unclean elections; older elections are merged. */
   static final int MAX_UNCLEAN_ELECTIONS = 4;
+
+  /** An election remembers the ends of so many of its winner's latest leader epochs. */
+  private static final int MAX_EPOCH_ENDS = 4;
 
   private final PartitionImage before;
   private final ElectionRules rules;
@@ -84,6 +89,7 @@ final class PartitionChange {
   private int uncleanLeaderEpoch;
   private List<UncleanElection> uncleanElections;
   private long winnersSafeEndOffset;
+  private List<OffsetAndEpoch> winnersEpochEnds = List.of();
 
   PartitionChange(PartitionImage before, ElectionRules rules) {
     this.before = before;
@@ -151,6 +157,8 @@ final class PartitionChange {
             winnersSafeEndOffset = Math.max(winnersSafeEndOffset, safe);
           }
         });
+    List<OffsetAndEpoch> ends = chosen.epochEndsAbove(winnersSafeEndOffset);
+    winnersEpochEnds = ends.subList(Math.max(0, ends.size() - MAX_EPOCH_ENDS), ends.size());
     return withWinner(elected);
   }
 
@@ -325,7 +333,7 @@ final class PartitionChange {
       if (winner.get().startsOver()) {
         return electUncleanly(id);
       }
-      markUnclean(winnersSafeEndOffset);
+      markUnclean(winnersSafeEndOffset, winnersEpochEnds);
       return electEligible(id);
     }
     if (!byLogs && rules.elr() && elr.isEmpty()) {
@@ -377,23 +385,23 @@ final class PartitionChange {
     isr = List.of(id);
     elr = List.of(); // The other logs may differ from the new leader's.
     lastKnownElr = List.of();
-    markUnclean(0);
+    markUnclean(0, List.of());
     return id;
   }
 
-  private void markUnclean(long safeEndOffset) {
+  private void markUnclean(long safeEndOffset, List<OffsetAndEpoch> epochEnds) {
     recovery = LeaderRecoveryState.RECOVERING;
     uncleanLeaderEpoch = before.leaderEpoch() + 1;
     List<UncleanElection> all = new ArrayList<>(before.uncleanElections());
     if (all.isEmpty() && before.uncleanLeaderEpoch() != PartitionImage.NO_UNCLEAN_ELECTION) {
       all.add(new UncleanElection(before.uncleanLeaderEpoch(), 0));
     }
-    all.add(new UncleanElection(uncleanLeaderEpoch, safeEndOffset));
+    all.add(new UncleanElection(uncleanLeaderEpoch, safeEndOffset, epochEnds));
     if (all.size() > MAX_UNCLEAN_ELECTIONS) {
       long lowest = Math.min(all.remove(0).safeEndOffset(), all.get(0).safeEndOffset());
       all.set(0, new UncleanElection(all.get(0).leaderEpoch(), lowest));
     }
-    uncleanElections = safeEndOffset == 0 ? List.of() : all;
+    uncleanElections = safeEndOffset == 0 && epochEnds.isEmpty() ? List.of() : all;
   }
 
   /**

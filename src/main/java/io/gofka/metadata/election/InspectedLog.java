@@ -88,6 +88,14 @@ public record InspectedLog(
     return epoch == end.leaderEpoch() || hasReplacedLastRecord;
   }
 
+  /** Where each leader epoch ends that has records from this offset on; oldest first. */
+  public List<OffsetAndEpoch> epochEndsAbove(long offset) {
+    return epochs.stream()
+        .map(start -> new OffsetAndEpoch(endOf(start.leaderEpoch()), start.leaderEpoch()))
+        .filter(end -> end.offset() > offset)
+        .toList();
+  }
+
   /** The log without the records of its last leader epoch; it must have records. */
   InspectedLog withoutLastEpoch() {
     int last = epochs.size() - 1;

@@ -1,6 +1,7 @@
 package io.gofka.metadata.image;
 
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * The state of one partition. All ids are broker ids.
@@ -161,6 +162,18 @@ public record PartitionImage(
    * lost a committed record; {@link Long#MAX_VALUE} if there was none.
    */
   public long safeEndOffsetSince(int epoch) {
+    return lowestSince(epoch, UncleanElection::safeEndOffset);
+  }
+
+  /**
+   * The same for the records of one log, whose last record has this leader epoch. The offset can be
+   * higher, if the winners had records of that epoch.
+   */
+  public long safeEndOffsetOfLog(int lastEpoch) {
+    return lowestSince(lastEpoch, election -> election.safeEndOffsetOfLog(lastEpoch));
+  }
+
+  private long lowestSince(int epoch, ToLongFunction<UncleanElection> safeEndOffset) {
     if ((long) leaderEpoch - epoch >= RECOVERY_EPOCH_GAP) {
       return 0;
     }
@@ -169,7 +182,7 @@ public record PartitionImage(
     for (UncleanElection election : uncleanElections) {
       listedEpoch = election.leaderEpoch();
       if (listedEpoch > epoch) {
-        offset = Math.min(offset, election.safeEndOffset());
+        offset = Math.min(offset, safeEndOffset.applyAsLong(election));
       }
     }
     return uncleanLeaderEpoch > Math.max(epoch, listedEpoch) ? 0 : offset;

@@ -60,7 +60,11 @@ public final class ToImage {
   static PartitionImage partition(PartitionRecord record) {
     List<UncleanElection> elections = new ArrayList<>(0);
     for (var each : record.uncleanElections()) {
-      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset()));
+      List<OffsetAndEpoch> ends =
+          each.epochEnds().stream()
+              .map(end -> new OffsetAndEpoch(end.endOffset(), end.leaderEpoch()))
+              .toList();
+      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset(), ends));
     }
     return new PartitionImage(
         record.replicas(),
@@ -81,7 +85,11 @@ public final class ToImage {
   static PartitionImage partition(PartitionChangeRecord record) {
     List<UncleanElection> elections = new ArrayList<>(0);
     for (var each : record.uncleanElections()) {
-      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset()));
+      List<OffsetAndEpoch> ends =
+          each.epochEnds().stream()
+              .map(end -> new OffsetAndEpoch(end.endOffset(), end.leaderEpoch()))
+              .toList();
+      elections.add(new UncleanElection(each.leaderEpoch(), each.safeEndOffset(), ends));
     }
     return new PartitionImage(
         record.replicas(),

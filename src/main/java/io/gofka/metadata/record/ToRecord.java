@@ -3,6 +3,7 @@ package io.gofka.metadata.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
@@ -38,8 +39,10 @@ import io.gofka.protocol.message.MirrorRecord.MirrorRecordConfig;
 import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionChangeRecord.ChangeElection;
+import io.gofka.protocol.message.PartitionChangeRecord.ChangeEpochEnd;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.PartitionRecord.PartitionElection;
+import io.gofka.protocol.message.PartitionRecord.PartitionEpochEnd;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.TierPointerRecord;
@@ -77,7 +80,8 @@ public final class ToRecord {
       elections.add(
           new PartitionElection()
               .leaderEpoch(each.leaderEpoch())
-              .safeEndOffset(each.safeEndOffset()));
+              .safeEndOffset(each.safeEndOffset())
+              .epochEnds(each.epochEnds().stream().map(ToRecord::partitionEpochEnd).toList()));
     }
     return new PartitionRecord()
         .topicId(topicId)
@@ -97,12 +101,23 @@ public final class ToRecord {
         .leaderRecoveryState(state.leaderRecoveryState().code());
   }
 
+  private static PartitionEpochEnd partitionEpochEnd(OffsetAndEpoch end) {
+    return new PartitionEpochEnd().leaderEpoch(end.leaderEpoch()).endOffset(end.offset());
+  }
+
+  private static ChangeEpochEnd changeEpochEnd(OffsetAndEpoch end) {
+    return new ChangeEpochEnd().leaderEpoch(end.leaderEpoch()).endOffset(end.offset());
+  }
+
   public static PartitionChangeRecord partitionChange(
       UUID topicId, int partition, PartitionImage state) {
     List<ChangeElection> elections = new ArrayList<>(0);
     for (UncleanElection each : state.uncleanElections()) {
       elections.add(
-          new ChangeElection().leaderEpoch(each.leaderEpoch()).safeEndOffset(each.safeEndOffset()));
+          new ChangeElection()
+              .leaderEpoch(each.leaderEpoch())
+              .safeEndOffset(each.safeEndOffset())
+              .epochEnds(each.epochEnds().stream().map(ToRecord::changeEpochEnd).toList()));
     }
     return new PartitionChangeRecord()
         .topicId(topicId)

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.WaitReason;
+import io.gofka.log.aside.SetAsideNote;
+import io.gofka.log.aside.SetAsideReason;
+import io.gofka.log.aside.SetAsideRules;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -132,6 +135,77 @@ class LogElectionsTest extends ElectionFixture {
     report(3, log(5));
     assertLeads(1);
     assertEquals(1, state().safeEndOffsetSince(5));
+  }
+
+  /** The stored high watermark lags by seconds. */
+  @ParameterizedTest
+  @CsvSource({
+    "5,1,false",
+    "5,2,false",
+    "5,3,true",
+    "6,4,false",
+    "6,5,true",
+    "4,1,true",
+    "7,4,true"
+  })
+  void absentLogIsKeptOnlyIfTheWinnerLacksItsLastRecord(int epoch, long end, boolean isKept) {
+    cluster(2);
+    fence(3);
+
+    electWithoutTheThird(log(5, 5, 6, 6));
+
+    assertEquals(isKept, isKept(epoch, end));
+  }
+
+  @Test
+  void absentLogIsKeptIfAnyOfTheWinnersLacksItsLastRecord() {
+    cluster(2);
+    fence(3);
+
+    electWithoutTheThird(log(5, 5, 5));
+    electWithoutTheThird(log(5, 5));
+    electWithoutTheThird(log(5, 5, 5));
+
+    assertFalse(isKept(5, 2));
+    assertTrue(isKept(5, 3));
+  }
+
+  @Test
+  void mergedElectionsDoNotHideAWinnerThatLackedTheLastRecord() {
+    cluster(2);
+    fence(3);
+
+    electWithoutTheThird(log(5));
+    for (int i = 0; i < PartitionChange.MAX_UNCLEAN_ELECTIONS; i++) {
+      electWithoutTheThird(log(5, 5));
+    }
+
+    assertTrue(isKept(5, 2));
+  }
+
+  /**
+   * A folder's note has the partition's leader epoch, and its records may be from another epoch.
+   */
+  @Test
+  void folderAboveTheSafeEndIsKeptWhateverTheWinnersEpochs() {
+    cluster(2);
+    electWith(log(5, 5));
+    var partition = image.topic(TOPIC).orElseThrow().partition(0);
+
+    var note = new SetAsideNote(partition, 1, 2, 5, SetAsideReason.DIVERGED, 0);
+
+    assertTrue(SetAsideRules.forFolder(state(), note).isPresent());
+  }
+
+  private void electWithoutTheThird(ReplicaLogReport log) {
+    start(Found.WHOLE, 1, 2);
+    List.of(1, 2).forEach(id -> report(id, log));
+    assertLeads(1);
+  }
+
+  /** Whether a replica keeps a log whose offsets the leader has deleted. */
+  private boolean isKept(int lastEpoch, long endOffset) {
+    return SetAsideRules.forUncompared(state(), lastEpoch, endOffset).isPresent();
   }
 
   /** All brokers are killed, and return with this log. */

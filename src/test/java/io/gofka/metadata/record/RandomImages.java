@@ -1,6 +1,7 @@
 package io.gofka.metadata.record;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
@@ -88,7 +89,16 @@ final class RandomImages {
         random.nextBoolean() ? LeaderRecoveryState.RECOVERED : LeaderRecoveryState.RECOVERING,
         elr,
         replicas.size(),
-        elr.stream().map(id -> new UncleanElection(id, 10L * id)).toList());
+        elr.stream()
+            .map(
+                id ->
+                    new UncleanElection(
+                        id,
+                        10L * id,
+                        isr.stream()
+                            .map(epoch -> new OffsetAndEpoch(100L + epoch, epoch))
+                            .toList()))
+            .toList());
   }
 
   ClusterImage next() {

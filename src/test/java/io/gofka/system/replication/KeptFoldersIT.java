@@ -43,7 +43,8 @@ class KeptFoldersIT {
           .with("log.segment.delete.delay.ms", "0")
           .with("log.initial.task.delay.ms", "0")
           .with("log.retention.check.interval.ms", "200")
-          .with("replica.high.watermark.checkpoint.interval.ms", "200");
+          // No election can rely on a stored high watermark, as in the seconds after a write.
+          .with("replica.high.watermark.checkpoint.interval.ms", "3600000");
 
   private static final TopicPartition TIMED = new TopicPartition("timed", 0);
   private static final TopicPartition SIZED = new TopicPartition("sized", 0);
@@ -82,9 +83,6 @@ class KeptFoldersIT {
     awaitIsr(Set.of(1, 2, 3)::equals);
     cluster.node(3).stop();
     List<Broker> others = List.of(cluster.node(1), cluster.node(2));
-    for (Broker node : others) {
-      Await.until("the high watermark is stored", () -> hasStored(node, "sized 0 " + records));
-    }
     killAtOnce(others);
     start(others);
     awaitIsr(Set.of(1, 2)::equals);
@@ -170,17 +168,6 @@ class KeptFoldersIT {
               .incrementalAlterConfigs(
                   Map.of(topic, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.DELETE))))
               .all());
-    }
-  }
-
-  private static boolean hasStored(Broker node, String line) throws IOException {
-    try (var files = Files.newDirectoryStream(logs(node), "replication-offset-checkpoint*")) {
-      for (Path file : files) {
-        if (Files.readAllLines(file).contains(line)) {
-          return true;
-        }
-      }
-      return false;
     }
   }
 

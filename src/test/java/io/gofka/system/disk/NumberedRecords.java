@@ -24,7 +24,7 @@ final class NumberedRecords {
   static final int PARTITIONS = 20;
 
   /** Above the size from which a log syncs its own segment, in place of the journal. */
-  private static final int LARGE_BYTES = 100_000;
+  private static final int LARGE_BYTES = 140_000;
 
   private static final int LARGE_EVERY = 200;
 

@@ -101,6 +101,7 @@ final class InvalidTail {
     var damaged = new DamagedFile(file);
     int intact = damaged.find((int) from, this::mayBeHeader);
     return intact < end
+        && !mayBeUnfinishedWrite()
         && !mayBeLostWrite(damaged, intact)
         && damaged.find(intact, it -> mayBeHeader(it) && it.nextOffset() > firstOffset) < end;
   }

@@ -12,6 +12,10 @@ import io.gofka.log.partition.LogState;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -89,6 +93,21 @@ class JournalRecoveryTest {
     host.runAll();
 
     startBeforeAnySyncIsNoted(withSector(SECTOR_BYTES, 0));
+
+    assertEquals(List.of(), disk.files(LogFiles.DAMAGED));
+  }
+
+  @Test
+  void unfinishedWriteOfAValueThatHoldsABatchLeavesNoFile() throws IOException {
+    fixture.arrive(orders, LARGE.repeat(2));
+    fixture.arrive(orders, LARGE);
+    host.runAll();
+    ByteBuf both = Unpooled.wrappedBuffer(disk.content(segment));
+    int second = new RecordBatch(both, 0).sizeInBytes();
+    ByteBuf beginning = both.slice(0, SECTOR_BYTES);
+    ByteBuf inValue = both.slice(second, both.writerIndex() - second);
+
+    startBeforeAnySyncIsNoted(ByteBufUtil.getBytes(Unpooled.wrappedBuffer(beginning, inValue)));
 
     assertEquals(List.of(), disk.files(LogFiles.DAMAGED));
   }

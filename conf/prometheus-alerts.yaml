@@ -108,6 +108,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has damaged records that it can't repair."
           description: "Start the brokers of the other replicas. 'gofka scrub --status' names the offsets, the cause and other remedies."
+      - alert: GofkaJournalDamaged
+        expr: gofka_log_journal_damaged > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} may have lost acknowledged records from the journal of {{ $labels.directory }}."
+          description: "'gofka doctor' says what to check. The node's next start ends this alert."
       - alert: GofkaDamageRepeats
         expr: increase(gofka_log_damage_found_total[24h]) >= 3
         for: 5m

@@ -69,12 +69,15 @@ tests:
       - {series: 'gofka_log_damage_found_total{instance="once"}', values: 0x10 1x19}
       - {series: 'gofka_log_damage_found_total{instance="long ago"}', values: 9x30}
       - {series: 'gofka_log_damage_found_total{instance="failing"}', values: 0x4 1x4 2x4 3x15}
+      - {series: 'gofka_log_journal_damaged{instance="whole"}', values: 0x30}
+      - {series: 'gofka_log_journal_damaged{instance="started"}', values: 0x28 1x1}
     promql_expr_test:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="GofkaRecordsDamaged",instance="alone"}', value: 1}
           - {labels: '{alertname="GofkaDamageRepeats",instance="failing"}', value: 1}
+          - {labels: '{alertname="GofkaJournalDamaged",instance="started"}', value: 1}
 
   # The clock begins at 0, and a day has 86400 seconds.
   - name: certificates

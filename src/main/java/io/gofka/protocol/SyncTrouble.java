@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * a reader ignores the words that it doesn't know.
  *
  * @param slowMeanMs the mean time of a sync while the disk is too slow for its load; otherwise 0
- * @param wasJournalDamaged whether the node's start found the journal damaged, or a file missing
+ * @param wasJournalDamaged whether the node's start may have lost records of the journal
  * @param awaitedLog {@code topic-N} of a log that has held up the journal's checkpoint for a minute
  */
 public record SyncTrouble(long slowMeanMs, boolean wasJournalDamaged, Optional<String> awaitedLog) {

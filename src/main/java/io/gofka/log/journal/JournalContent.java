@@ -15,6 +15,7 @@ public final class JournalContent {
   private final boolean isWhole;
   private final boolean isDamaged;
   private final long sizeBytes;
+  private volatile boolean hasKeptBatches;
 
   JournalContent(
       Map<Key, JournalChain> chains, boolean isWhole, boolean isDamaged, long sizeBytes) {
@@ -37,6 +38,16 @@ public final class JournalContent {
   /** Whether entries may be lost, which no stop and no power failure explains. */
   public boolean isDamaged() {
     return isDamaged;
+  }
+
+  /** A replay has put batches into a file, because they don't continue their log. */
+  public void onBatchesKept() {
+    hasKeptBatches = true;
+  }
+
+  /** Whether the logs may lack records that the journal had. */
+  public boolean mayHaveLostRecords() {
+    return isDamaged || hasKeptBatches;
   }
 
   /** Of the files. */

@@ -70,7 +70,7 @@ public final class JournalScan {
     boolean isDamaged = !isWhole || lacksFile;
     if (isDamaged) {
       LOG.error(
-          "The journal in {} is damaged, or lacks a file. After a power failure, acknowledged records may be missing on this broker",
+          "The journal in {} is damaged, or lacks a file. If only the process has ended, no record is lost. After a power failure, acknowledged records may be missing on this broker. See `gofka doctor`",
           disk.description());
     }
     return new JournalContent(chains, isWhole && files.size() == FILES, isDamaged, sizeBytes);

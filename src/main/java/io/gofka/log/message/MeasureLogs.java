@@ -29,7 +29,7 @@ public enum MeasureLogs {
    *
    * @param slowMeanMs see {@link SyncWaits#slowMeanMs}
    * @param journalBytes the size of the journal's files
-   * @param wasJournalDamaged at the start
+   * @param wasJournalDamaged whether the start may have lost records of the journal
    * @param awaitedLog {@code topic-N} of a log that has held up a checkpoint for a minute
    */
   public record SyncMeasures(

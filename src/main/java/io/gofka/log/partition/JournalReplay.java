@@ -32,6 +32,7 @@ public final class JournalReplay {
   private static final Logger LOG = Loggers.of(JournalReplay.class);
 
   private final PartitionLog log;
+  private final JournalContent journal;
   private final long timestampMs;
   private final long nowMs;
   private boolean hasAppended;
@@ -48,28 +49,36 @@ public final class JournalReplay {
     }
   }
 
-  private JournalReplay(PartitionLog log, long timestampMs, long nowMs) {
+  private JournalReplay(PartitionLog log, JournalContent journal, long timestampMs, long nowMs) {
     this.log = log;
+    this.journal = journal;
     this.timestampMs = timestampMs;
     this.nowMs = nowMs;
   }
 
   /**
-   * Afterwards, the log is shorter than the chain only after damage, or if the chain is outdated.
+   * Afterwards, the log is shorter than its chain only after damage, or if the chain is outdated.
    */
-  public static void run(PartitionLog log, JournalChain chain, long timestampMs, long nowMs)
+  public static void run(PartitionLog log, JournalContent journal, long timestampMs, long nowMs)
       throws IOException {
+    Optional<JournalChain> chain = journal.chain(log.partition());
+    if (chain.isPresent()) {
+      new JournalReplay(log, journal, timestampMs, nowMs).replay(chain.get());
+    }
+  }
+
+  private void replay(JournalChain chain) throws IOException {
     if (chain.branch() < log.branch()) {
       return;
     }
     if (chain.hasBatches() && log.logEndOffset() < chain.endOffset()) {
-      var replay = new JournalReplay(log, timestampMs, nowMs);
+      long fromOffset = log.logEndOffset();
       log.replaying(true);
       // A full disk must not keep the log closed: only an open log frees space.
-      ReserveUse.withAll(
-          () -> chain.readAfter(log.disk(), log.logEndOffset() - 1, replay::onEntry));
+      ReserveUse.withAll(() -> chain.readAfter(log.disk(), fromOffset - 1, this::onEntry));
       log.replaying(false);
-      replay.finish();
+      log.durability().onReplayed(log.logEndOffset() - fromOffset);
+      finish();
     }
     if (log.logEndOffset() < chain.endOffset()) {
       log.durability().onReplayEndedEarly();
@@ -89,10 +98,7 @@ public final class JournalReplay {
             .restoredFrom(() -> Long.MAX_VALUE, 0)
             .openLog(0, ProducerMemory.ofHeap(HeapShare.HEAP_BYTES));
     try {
-      Optional<JournalChain> chain = journal.chain(partition);
-      if (chain.isPresent()) {
-        run(log, chain.get(), timestampMs, 0);
-      }
+      run(log, journal, timestampMs, 0);
       log.flush().run();
       return log;
     } catch (IOException | RuntimeException failure) {
@@ -223,8 +229,9 @@ public final class JournalReplay {
       file.sync();
     }
     log.disk().syncFolder(log.folder());
+    journal.onBatchesKept();
     LOG.error(
-        "{}: the journal has batches that don't continue the log at offset {}. They are kept as {}",
+        "{}: the journal has batches that don't continue the log at offset {}. They are kept as {}. Either the disk has damaged earlier records, or the log has gone on without the journal, as under 0.5.0",
         log.partition(),
         log.logEndOffset(),
         kept.get());

@@ -40,6 +40,7 @@ public final class LogDurability {
   private long submittedOffset;
   private int submittedBytes;
   private boolean lacksJournaledRecords;
+  private long replayedRecords;
   // Records below it were appended before flush.messages was reached.
   private long exemptOffset;
   // What recovery has read from the page cache: it has to be written again before a sync counts.
@@ -157,6 +158,15 @@ public final class LogDurability {
   /** Whether the replay has ended before the log's last entry. */
   public boolean lacksJournaledRecords() {
     return lacksJournaledRecords;
+  }
+
+  /** How many records the start has restored from the journal. */
+  public long replayedRecords() {
+    return replayedRecords;
+  }
+
+  void onReplayed(long records) {
+    replayedRecords = records;
   }
 
   void onReplayEndedEarly() {

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
@@ -220,12 +221,27 @@ final class ShardOpening {
               table.shard(),
               outcomes.stream().filter(each -> each.log().isPresent()).count(),
               loop.nowMs() - beganMs);
+          logReplays(outcomes);
           removeLeftovers();
           folders.deleteUnneeded();
           moves.resume();
           started.run();
         },
         failure);
+  }
+
+  private void logReplays(List<Opened> outcomes) {
+    long records =
+        outcomes.stream()
+            .flatMap(each -> each.log().stream())
+            .mapToLong(log -> log.durability().replayedRecords())
+            .sum();
+    if (records > 0) {
+      LOG.info(
+          "Shard {} has restored {} from the journal, as is usual after a power failure",
+          table.shard(),
+          Counts.of(records, "record"));
+    }
   }
 
   /** The directory whose journal has the whole log of a partition that has lost its folder. */
@@ -287,10 +303,10 @@ final class ShardOpening {
 
   private PartitionLog openAndReplay(ToOpen next, ProducerMemory memory) throws IOException {
     PartitionLog log = openOverDamage(next, memory);
-    Optional<JournalChain> chain = chainOf(next.partition());
-    if (chain.isPresent()) {
+    if (chainOf(next.partition()).isPresent()) {
       try {
-        JournalReplay.run(log, chain.get(), loop.timestampMs(), loop.nowMs());
+        JournalContent journal = journals.found(next.partition().directory());
+        JournalReplay.run(log, journal, loop.timestampMs(), loop.nowMs());
       } finally {
         log.closeFiles(); // They don't count towards the limit of open files yet.
       }

@@ -67,6 +67,11 @@ final class NodeMetrics {
     byTarget(text, directories, totals -> (double) totals.bytes());
     text.gauge("gofka_log_journal_size_bytes", "Size of the journal's files in the directory.");
     directories.forEach((path, all) -> text.sample("directory", path, (double) all.journalBytes()));
+    text.gauge(
+        "gofka_log_journal_damaged",
+        "1 if the node's start may have lost records of the directory's journal.");
+    directories.forEach(
+        (path, all) -> text.sample("directory", path, all.wasJournalDamaged() ? 1 : 0));
   }
 
   private static void byTarget(

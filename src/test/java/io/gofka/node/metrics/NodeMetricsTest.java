@@ -62,13 +62,14 @@ class NodeMetricsTest {
   void shardsAddUpTheirSyncsAndShareTheJournal() {
     var syncs =
         new SyncMeasures(
-            new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, false, Optional.empty());
+            new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, true, Optional.empty());
     LogMeasures shard = shard(new DirectoryMeasures("/a", false, Map.of(), 0, syncs), false, 0);
     String text = NodeMetrics.text(List.of(shard, shard), List.of(), JVM);
     assertHas(text, "gofka_log_syncs_total{directory=\"/a\",target=\"journal\"} 6");
     assertHas(text, "gofka_log_sync_seconds_total{directory=\"/a\",target=\"journal\"} 0.5");
     assertHas(text, "gofka_log_sync_bytes_total{directory=\"/a\",target=\"segment\"} 18");
     assertHas(text, "gofka_log_journal_size_bytes{directory=\"/a\"} 8192");
+    assertHas(text, "gofka_log_journal_damaged{directory=\"/a\"} 1");
   }
 
   @Test

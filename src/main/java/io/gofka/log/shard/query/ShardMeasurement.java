@@ -113,7 +113,7 @@ public final class ShardMeasurement {
         waits.totals(SyncWaits.Target.SEGMENT),
         waits.slowMeanMs(loop.nowMs()),
         journal.map(Journal::sizeBytes).orElse(0L),
-        journal.filter(it -> it.found().isDamaged()).isPresent(),
+        journal.filter(it -> it.found().mayHaveLostRecords()).isPresent(),
         awaitedLog.apply(directory).map(TopicIdPartition::toString));
   }
 

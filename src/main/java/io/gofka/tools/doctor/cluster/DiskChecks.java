@@ -191,9 +191,9 @@ public final class DiskChecks {
     if (trouble.wasJournalDamaged()) {
       verdict.warn(
           Cause.JOURNAL_DAMAGED,
-          "The node's start found the journal of %s damaged, or a file of it missing. After a power failure, partitions without another replica may lack acknowledged records."
+          "The node's start found the journal of %s damaged, incomplete, or with records that don't continue their logs. If only the process had ended, no record is lost. After a power failure, partitions without another replica may lack acknowledged records."
               .formatted(place),
-          "Check the disk, and that nothing deletes the journal's files. Keep the *.damaged files: they have the records that couldn't be restored. The node's next start ends this warning.");
+          "Check the disk, and that nothing deletes the journal's files. Have producers send their last records again. If the node's log names *.journal.damaged files, keep them: they have records that couldn't be restored. The node's next start ends this warning.");
     }
     if (trouble.awaitedLog().isPresent()) {
       verdict.warn(

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,25 @@ class SyncMeasuresTest {
 
     fixture.start();
 
+    assertTrue(measured().wasJournalDamaged());
+  }
+
+  @Test
+  void batchesThatDoNotContinueTheirLogAreReported() throws IOException {
+    append("a", 0);
+    append("b", 0);
+    SortedMap<String, byte[]> files = disk.image();
+    files.keySet().removeIf(name -> !name.startsWith(LogFiles.JOURNAL));
+    disk.restore(new TreeMap<>());
+    fixture.start();
+    append("other", 0);
+    assertTrue(fixture.stop());
+    files.putAll(disk.image());
+    disk.restore(files);
+
+    fixture.start();
+
+    assertEquals(1, disk.files(LogFiles.UNREPLAYED).size());
     assertTrue(measured().wasJournalDamaged());
   }
 

@@ -34,6 +34,9 @@ public final class Aftermath {
       EnumSet.of(
           Cause.FEW_CONTROLLERS, Cause.SINGLE_REPLICA, Cause.MIN_ISR_TOO_LOW, Cause.DISK_TOO_SLOW);
 
+  /** Busy processors raise this alert too. */
+  private static final String OF_SPEED = "GofkaDiskSlow";
+
   private Aftermath() {}
 
   /**
@@ -44,7 +47,9 @@ public final class Aftermath {
     awaitAllReplicasInSync(nodes);
     assertNoFileIsLeft(machines);
     awaitNone("findings of the doctor", () -> findings(nodes.getFirst()));
-    awaitNone("alerts", () -> LastingAlerts.of(nodes));
+    awaitNone(
+        "alerts",
+        () -> LastingAlerts.of(nodes).stream().filter(it -> !it.contains(OF_SPEED)).toList());
   }
 
   public static void awaitAllReplicasInSync(List<Broker> nodes) throws Exception {

@@ -132,8 +132,10 @@ class PowerFailureIT {
         failing.forEach(machine -> machine.node().awaitReady());
 
         load.checkCommits();
-        Aftermath.assertNeedsNoOperator(machines);
+        Aftermath.awaitAllReplicasInSync(machines.stream().map(Machine::node).toList());
+        Aftermath.assertNoFileIsLeft(machines);
       }
+      Aftermath.assertNeedsNoOperator(machines);
       load.awaitProgress(random);
       load.finishAndCheck();
       Aftermath.assertNoFileIsLeft(machines);

@@ -49,18 +49,22 @@ class DowngradeAfterPowerFailureIT {
     }
   }
 
-  /** The downgraded node is the preferred leader of a third of the partitions. */
+  /**
+   * The downgraded broker returns first, so it would lead if it trusted its logs. That order needs
+   * a controller of its own.
+   */
   @Test
   void clusterLosesNothingIfOneNodeSkipsThatStart() throws Exception {
     Path earlier = EarlierRelease.V0_5_0.jar();
-    try (Cluster cluster = Cluster.combined(3, DEFAULTS, this::onNewMachine)) {
+    try (Cluster cluster = Cluster.separate(1, 3, DEFAULTS, this::withMachineIfBroker)) {
       cluster.start();
-      var downgraded = (GofkaProcess) cluster.node(1);
-      List<Broker> nodes = List.copyOf(cluster.nodes());
+      var downgraded = (GofkaProcess) cluster.node(Cluster.FIRST_BROKER_ID);
+      List<Broker> nodes = machines.stream().map(Machine::node).toList();
       try (var load = new PowerFailureLoad(cluster.bootstrap(), 3)) {
         cutPowerUnder(load);
 
         downgraded.replaceJar(earlier);
+        downgraded.start();
         cluster.start();
 
         load.checkCommits();
@@ -77,6 +81,11 @@ class DowngradeAfterPowerFailureIT {
         System.out.println(load.summary());
       }
     }
+  }
+
+  private GofkaProcess withMachineIfBroker(BrokerSettings settings) {
+    boolean isBroker = settings.place().orElseThrow().roles().contains("broker");
+    return isBroker ? onNewMachine(settings) : new GofkaProcess(settings);
   }
 
   private GofkaProcess onNewMachine(BrokerSettings settings) {

@@ -48,7 +48,7 @@ record DurableRound(int nodes, boolean onVolumes) implements Round {
 
   private static final Duration RUSH = Scale.of(Duration.ofSeconds(5));
   private static final long MAX_RUSH_RECORDS = Scale.of(300_000L);
-  private static final int ROUND_TRIPS = Scale.of(1_000);
+  private static final int ROUND_TRIPS = Scale.of(300);
   private static final String WITH_FLUSH = "Kafka with `flush.messages=1`, ";
 
   static Map<String, DurableRound> byName() {

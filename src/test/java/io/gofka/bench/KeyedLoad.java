@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Kafka's producer with its default settings, which sends records of 1 KB with different keys. */
 final class KeyedLoad implements AutoCloseable {
   private static final byte[] VALUE = new byte[Load.RECORD_BYTES];
+  private static final int MIN_BACKLOG = 5_000;
 
   private final KafkaProducer<byte[], byte[]> producer;
   private final String topic;
@@ -56,12 +58,21 @@ final class KeyedLoad implements AutoCloseable {
     return took;
   }
 
-  /** Returns the acknowledged records per second. Stops sending at either limit. */
+  /**
+   * Returns the acknowledged records per second. Stops sending at either limit. The producer holds
+   * about a second's records, since a slow broker would need minutes for a full buffer.
+   */
   double atFullSpeed(Duration maxTime, long maxRecords) throws Exception {
     long start = System.nanoTime();
     long first = sent;
+    var acknowledged = new AtomicLong();
     while (sent - first < maxRecords && System.nanoTime() - start < maxTime.toNanos()) {
-      send(() -> {});
+      double perSecond = acknowledged.get() * 1e3 / Math.max(1, Figures.sinceMs(start));
+      if (sent - first - acknowledged.get() < Math.max(MIN_BACKLOG, perSecond)) {
+        send(acknowledged::incrementAndGet);
+      } else {
+        LockSupport.parkNanos(1_000_000);
+      }
     }
     flush();
     return (sent - first) * 1e3 / Figures.sinceMs(start);

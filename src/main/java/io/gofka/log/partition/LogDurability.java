@@ -26,6 +26,12 @@ public final class LogDurability {
    */
   static final int MAX_SUBMITTED_BYTES = 128 * 1024;
 
+  /**
+   * With so many bytes that only the journal has synced, a segment is synced in the background. The
+   * journal's blocks wait behind a sync's bytes: 60 MB hold up a cloud volume for half a second.
+   */
+  private static final int MAX_BACKLOG_BYTES = 1 << 20;
+
   private final Disk disk;
   private final String folder;
   private final SegmentList segments;
@@ -39,6 +45,8 @@ public final class LogDurability {
   private long journaledOffset;
   private long submittedOffset;
   private int submittedBytes;
+  // Submitted since the last sync of the segments began.
+  private long backlogBytes;
   private boolean lacksJournaledRecords;
   private long replayedRecords;
   // Records below it were appended before flush.messages was reached.
@@ -184,6 +192,12 @@ public final class LogDurability {
   public void onSubmitted(LogAppend append) {
     submittedOffset = append.endOffset();
     submittedBytes += append.sizeBytes();
+    backlogBytes += append.sizeBytes();
+  }
+
+  /** Whether the segments should be synced before a checkpoint asks for it. */
+  public boolean hasLargeBacklog() {
+    return backlogBytes >= MAX_BACKLOG_BYTES;
   }
 
   /** Whether the records below the offset become durable with the journal's next blocks. */
@@ -217,6 +231,7 @@ public final class LogDurability {
    *     was done
    */
   DiskTask sync(long upTo, List<DiskTask> afterSync) throws IOException {
+    backlogBytes = 0;
     List<Segment> all = completeButUnsynced();
     all.add(segments.last());
     return new SegmentSync(disk, folder, unproven, all, afterSync, () -> onSynced(upTo));

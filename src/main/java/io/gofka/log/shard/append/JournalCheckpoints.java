@@ -122,6 +122,29 @@ final class JournalCheckpoints {
     journaled.add(partition);
   }
 
+  /** Keeps a later sync short. No checkpoint waits for this sync. */
+  void maybeSyncEarly(ShardPartition partition) {
+    if (table.isStopping()
+        || !partition.state().isWhole()
+        || partition.isHeld()
+        || !partition.diskTasks().isEmpty()
+        || !partition.log().durability().hasLargeBacklog()) {
+      return;
+    }
+    try {
+      Pool pool = ShardPools.checkpoint(directory, SYNCS);
+      work.doIn(pool, partition, partition.log().flush(), () -> noteSynced(partition), () -> {});
+    } catch (IOException failure) {
+      failures.onFailure(partition, failure);
+    }
+  }
+
+  private void noteSynced(ShardPartition partition) {
+    if (partition.state().isWhole() && partition.directoryName().equals(directory)) {
+      onSynced.accept(partition);
+    }
+  }
+
   private void begin(long number) {
     checkpoint = Math.max(checkpoint, number);
     due.addAll(journaled);
@@ -196,9 +219,7 @@ final class JournalCheckpoints {
           partition,
           flush,
           () -> {
-            if (partition.state().isWhole() && partition.directoryName().equals(directory)) {
-              onSynced.accept(partition);
-            }
+            noteSynced(partition);
             onSyncEnded(partition);
           },
           () -> {

@@ -189,6 +189,7 @@ final class ShardJournal {
       writeFirst();
     }
     changed.forEach(onJournaled);
+    changed.forEach(checkpoints::maybeSyncEarly);
   }
 
   void close() {

@@ -130,6 +130,22 @@ class JournalTest {
   }
 
   @Test
+  void segmentIsSyncedOnceTheJournalHasAMegabyteOfIt() throws IOException {
+    fixture.withJournals(8 << 20); // No checkpoint begins.
+    fixture.start();
+    String value = "x".repeat(50_000); // The key repeats it.
+    for (int i = 0; i < 10; i++) {
+      append(value);
+    }
+    assertEquals(0, fixture.log(FIRST).flushedOffset());
+
+    append(value);
+    append(value);
+
+    assertEquals(11, fixture.log(FIRST).flushedOffset());
+  }
+
+  @Test
   void largeAppendIsWrittenOnlyToItsSegment() {
     append(LARGE);
 

@@ -49,10 +49,7 @@ class DowngradeAfterPowerFailureIT {
     }
   }
 
-  /**
-   * The downgraded broker returns first, so it would lead if it trusted its logs. That order needs
-   * a controller of its own.
-   */
+  /** The downgraded broker returns first, which needs a separate controller. */
   @Test
   void clusterLosesNothingIfOneNodeSkipsThatStart() throws Exception {
     Path earlier = EarlierRelease.V0_5_0.jar();

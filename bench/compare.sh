@@ -37,6 +37,11 @@ if [ $# -gt 0 ] && ! unshare --net --mount ip link set lo up; then
   exit 2
 fi
 
+if [[ ${1:-} = durable* ]] && (($(< /proc/sys/vm/dirty_expire_centisecs) > 3000)); then
+  echo "This kernel writes pages back late, which hides writes. Run 'sysctl vm.dirty_expire_centisecs=3000' first." >&2
+  exit 2
+fi
+
 if ! compgen -G 'target/gofka-client-*.jar' > /dev/null || [ ! -f target/test-classes/logback-test.xml ]; then
   ./mvnw -q -B -DskipTests -Dartifacts.phase=package package
 fi

@@ -1,7 +1,6 @@
 package io.gofka.protocol;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,29 +10,22 @@ import java.util.regex.Pattern;
  *
  * @param slowMeanMs the mean time of a sync while the disk is too slow for its load; otherwise 0
  * @param wasJournalDamaged whether the node's start may have lost records of the journal
- * @param awaitedLog {@code topic-N} of a log that has held up the journal's checkpoint for a minute
  */
-public record SyncTrouble(long slowMeanMs, boolean wasJournalDamaged, Optional<String> awaitedLog) {
-  public static final SyncTrouble NONE = new SyncTrouble(0, false, Optional.empty());
+public record SyncTrouble(long slowMeanMs, boolean wasJournalDamaged) {
+  public static final SyncTrouble NONE = new SyncTrouble(0, false);
 
   private static final String SLOW = "slow-ms=";
   private static final String DAMAGED = "damaged-journal";
-  private static final String AWAITS = "journal-awaits=";
-  private static final Pattern AWAITS_WORD = Pattern.compile("(?:^| )" + AWAITS + "([^ ]+)");
   private static final Pattern SLOW_WORD = Pattern.compile("(?:^| )" + SLOW + "(\\d{1,18})(?: |$)");
 
   String text() {
-    return SLOW
-        + slowMeanMs
-        + (wasJournalDamaged ? " " + DAMAGED : "")
-        + awaitedLog.map(log -> " " + AWAITS + log).orElse("");
+    return SLOW + slowMeanMs + (wasJournalDamaged ? " " + DAMAGED : "");
   }
 
   static SyncTrouble parse(String text) {
     Matcher slow = SLOW_WORD.matcher(text);
     return new SyncTrouble(
         slow.find() ? Long.parseLong(slow.group(1)) : 0,
-        List.of(text.split(" ", -1)).contains(DAMAGED),
-        AWAITS_WORD.matcher(text).results().findFirst().map(word -> word.group(1)));
+        List.of(text.split(" ", -1)).contains(DAMAGED));
   }
 }

@@ -18,23 +18,13 @@ class GofkaFieldTest {
     assertText("keep-groups", GofkaField.USER_REMOVAL, UserRemoval.KEEP_GROUPS);
     assertText("", GofkaField.IS_REMOVAL_COMPLETE, true);
     assertText("incomplete", GofkaField.IS_REMOVAL_COMPLETE, false);
-    assertText(
-        "slow-ms=0 journal-awaits=a.b-1",
-        GofkaField.SYNC_TROUBLE,
-        new SyncTrouble(0, false, Optional.of("a.b-1")));
-    assertText(
-        "slow-ms=240", GofkaField.SYNC_TROUBLE, new SyncTrouble(240, false, Optional.empty()));
-    assertText(
-        "slow-ms=0 damaged-journal",
-        GofkaField.SYNC_TROUBLE,
-        new SyncTrouble(0, true, Optional.empty()));
+    assertText("slow-ms=240", GofkaField.SYNC_TROUBLE, new SyncTrouble(240, false));
+    assertText("slow-ms=0 damaged-journal", GofkaField.SYNC_TROUBLE, new SyncTrouble(0, true));
   }
 
   @Test
   void wordsOfALaterReleaseAreIgnored() {
-    assertEquals(
-        new SyncTrouble(7, true, Optional.empty()),
-        SyncTrouble.parse("a=1 slow-ms=7 damaged-journal b"));
+    assertEquals(new SyncTrouble(7, true), SyncTrouble.parse("a=1 slow-ms=7 damaged-journal b"));
     assertEquals(SyncTrouble.NONE, SyncTrouble.parse("very-slow-ms=7 slow-ms=x"));
   }
 

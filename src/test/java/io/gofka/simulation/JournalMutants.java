@@ -5,7 +5,11 @@ import java.util.List;
 /** Bugs that break the invariants of {@link io.gofka.log.journal}. */
 final class JournalMutants {
   static final NamedTests TESTS =
-      new NamedTests(List.of("log.shard.append.JournalTest", "log.shard.JournalFoldersTest"));
+      new NamedTests(
+          List.of(
+              "log.shard.append.JournalTest",
+              "log.shard.JournalFoldersTest",
+              "log.shard.append.SavedEntriesTest"));
 
   private static final String DURABILITY = "log/partition/LogDurability.java";
   private static final String REPLAY = "log/partition/JournalReplay.java";
@@ -50,6 +54,11 @@ final class JournalMutants {
             "journal: an entry follows records that are not durable",
             DURABILITY,
             "&& append.baseOffset() == Math.max(durableOffset(), submittedOffset)",
+            ""),
+        new Mutant(
+            "journal: a checkpoint drops the entries of a log that can't be synced",
+            "log/journal/JournalRules.java",
+            "unsynced.addAll(except);",
             ""),
         new Mutant(
             "journal: a replay continues another last batch",

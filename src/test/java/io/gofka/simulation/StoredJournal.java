@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -30,10 +31,19 @@ final class StoredJournal {
 
   /** The batches since the log's last truncation, in order. */
   static List<Entry> of(MemoryDisk disk, TopicIdPartition id) {
+    return in(List.of("journal.saved"), disk, id)
+        .or(() -> in(List.of("journal.0", "journal.1"), disk, id))
+        .orElse(List.of());
+  }
+
+  /** Empty if the files have no entry of the partition. */
+  private static Optional<List<Entry>> in(
+      List<String> files, MemoryDisk disk, TopicIdPartition id) {
     List<Entry> entries = new ArrayList<>();
+    boolean hasEntry = false;
     long lastBranch = 0;
     long lastEnd = 0;
-    for (ByteBuf block : neededBlocks(disk)) {
+    for (ByteBuf block : neededBlocks(disk, files)) {
       while (block.isReadable()) {
         boolean isOwn = new UUID(block.readLong(), block.readLong()).equals(id.topicId());
         isOwn &= block.readInt() == id.partition();
@@ -46,13 +56,15 @@ final class StoredJournal {
           if (branch != lastBranch || from < lastEnd) {
             entries.clear();
           }
+          hasEntry = true;
           lastBranch = branch;
           lastEnd = end;
           add(batches, previousEpoch, entries);
         }
       }
     }
-    return lastBranch < branchOf(disk, id) ? List.of() : entries;
+    List<Entry> valid = lastBranch < branchOf(disk, id) ? List.of() : entries;
+    return hasEntry ? Optional.of(valid) : Optional.empty();
   }
 
   private static void add(ByteBuf batches, int firstPreviousEpoch, List<Entry> entries) {
@@ -74,10 +86,10 @@ final class StoredJournal {
         .orElse(0);
   }
 
-  private static List<ByteBuf> neededBlocks(MemoryDisk disk) {
+  private static List<ByteBuf> neededBlocks(MemoryDisk disk, List<String> files) {
     TreeMap<Long, ByteBuf> blocks = new TreeMap<>();
     Set<Long> salts = new HashSet<>();
-    for (String name : List.of("journal.0", "journal.1")) {
+    for (String name : files) {
       ByteBuf file = Unpooled.wrappedBuffer(disk.read(name, Integer.MAX_VALUE).orElse(new byte[0]));
       if (file.writerIndex() >= PAGE_BYTES) {
         salts.add(file.getLong(8));

@@ -120,10 +120,10 @@ public final class CaseSensitiveDisk extends ForwardingDisk {
     }
   }
 
-  /** Renames a partition's folder, or a file in one. */
+  /** Renames a partition's folder, a file in one, or a file of the journal. */
   @Override
   public void rename(String from, String to) throws IOException {
-    if (from.contains("/")) {
+    if (from.contains("/") || to.equals(LogFiles.SAVED_ENTRIES)) {
       disk.rename(file(from), file(to));
       return;
     }

@@ -41,8 +41,14 @@ public final class LogFiles {
   /** With a file's number, next to the partitions' folders. */
   public static final String JOURNAL = "journal.";
 
+  /** Next to the journal's files: its entries of the logs that can't be synced. */
+  public static final String SAVED_ENTRIES = JOURNAL + "saved";
+
   /** An empty file next to the partitions' folders: both files of the journal must exist. */
   public static final String JOURNAL_IN_USE = "run.journal";
+
+  /** The same for {@link #SAVED_ENTRIES}. */
+  public static final String SAVED_ENTRIES_IN_USE = "run." + SAVED_ENTRIES;
 
   public static final String CLEANED = ".cleaned";
   public static final String SWAP = ".swap";

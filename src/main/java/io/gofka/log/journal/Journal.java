@@ -3,13 +3,16 @@ package io.gofka.log.journal;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.common.WarningInterval;
+import io.gofka.log.journal.JournalContent.LogKey;
 import io.gofka.platform.disk.Disk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 
@@ -47,6 +50,7 @@ public final class Journal {
   private final JournalContent found;
   private final JournalRules rules;
   private final JournalFiles files;
+  private final SavedEntries saved;
   private final List<LongConsumer> shards = new ArrayList<>();
   private final WarningInterval warnings = new WarningInterval(WARNING_INTERVAL_MS);
   private Block next = new Block();
@@ -54,6 +58,8 @@ public final class Journal {
   // Takes turns with the waiting block, so that a busy journal allocates nothing.
   private ByteBuf lastWritten = JournalFormat.newBlock();
   private boolean isWriting;
+  // An entry would wait for the whole copy.
+  private boolean isSaving;
   private int unsyncedShards;
 
   /**
@@ -70,6 +76,7 @@ public final class Journal {
     this.found = JournalScan.read(disk);
     this.rules = new JournalRules(shardCount);
     this.files = new JournalFiles(disk, maxFileBytes);
+    this.saved = new SavedEntries(disk, found);
     this.unsyncedShards = shardCount;
   }
 
@@ -81,7 +88,7 @@ public final class Journal {
   /** The size of the files. Doesn't block. */
   public long sizeBytes() {
     long created = files.sizeBytes();
-    return created > 0 ? created : found.sizeBytes();
+    return (created > 0 ? created : found.sizeBytes()) + saved.sizeBytes();
   }
 
   /**
@@ -96,10 +103,11 @@ public final class Journal {
   /**
    * Copies the entry into the next block.
    *
-   * @return empty if the journal takes no entries now
+   * @return empty if the journal takes no entries of the log now
    */
   public synchronized Optional<Block> add(JournalEntry entry, List<ByteBuf> batches) {
-    if (!rules.takesEntries()
+    if (isSaving
+        || !rules.takesEntriesOf(new LogKey(entry.topicId(), entry.partition()))
         || waiting.writerIndex() + JournalEntry.BYTES + entry.sizeBytes() > maxWaitingBytes) {
       return Optional.empty();
     }
@@ -124,9 +132,16 @@ public final class Journal {
     }
   }
 
+  /** Begins a checkpoint now, or after the current checkpoint. */
+  public synchronized void switchSoon() {
+    rules.expire(clock.nowMs());
+    maybeSwitch();
+  }
+
   /** See {@link JournalRules#onLogsSynced}. If true, {@link #endCheckpoint} has to follow. */
-  public synchronized boolean onLogsSynced(int shard, long checkpoint) {
-    return rules.onLogsSynced(shard, checkpoint);
+  public synchronized boolean onLogsSynced(
+      int shard, long checkpoint, List<TopicIdPartition> except) {
+    return rules.onLogsSynced(shard, checkpoint, except.stream().map(LogKey::of).toList());
   }
 
   private void announceCheckpoint() {
@@ -164,6 +179,7 @@ public final class Journal {
     try {
       files.close();
       if (isSynced && --unsyncedShards == 0) {
+        saved.keepOnly(Set.of(), 0, 0);
         files.delete();
       }
     } finally {
@@ -185,6 +201,7 @@ public final class Journal {
 
   private synchronized void endWriting() {
     isWriting = false;
+    isSaving = false;
     notifyAll();
   }
 
@@ -231,18 +248,26 @@ public final class Journal {
   }
 
   private void end(long salt) throws IOException {
-    JournalRules.Ending ending;
+    Set<LogKey> unsynced;
+    boolean hasLastEntries;
     synchronized (this) {
       if (!rules.mayEnd()) {
         return; // A failure has begun another checkpoint.
       }
+      unsynced = rules.unsyncedLogs();
+      isSaving = !saved.has(unsynced);
+      hasLastEntries = isSaving && waiting.writerIndex() > JournalFormat.BLOCK_HEADER_BYTES;
+    }
+    if (hasLastEntries) {
+      writeNext();
+    }
+    saved.keepOnly(unsynced, salt, sizeBytes());
+    JournalRules.Ending ending;
+    synchronized (this) {
       ending = rules.end();
     }
     switch (ending) {
-      case JournalRules.CreateFiles() -> {
-        found.clear();
-        files.create(salt);
-      }
+      case JournalRules.CreateFiles() -> files.create(salt);
       case JournalRules.Release(int file, int sizeBytes) -> {
         writeNext(); // Otherwise a start would miss the blocks that are overwritten next.
         files.cut(file, sizeBytes);

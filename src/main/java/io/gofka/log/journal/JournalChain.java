@@ -5,6 +5,7 @@ import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /**
  * Where the entries of one partition lie in a journal. An entry of another branch, or one that
@@ -17,6 +18,7 @@ public final class JournalChain {
     void visit(JournalEntry entry, ByteBuf batches) throws IOException;
   }
 
+  private final IntFunction<String> fileNames;
   // Position and file of each entry with batches: a journal can have millions of entries.
   private int[] places = new int[4];
   private int count;
@@ -24,7 +26,9 @@ public final class JournalChain {
   private long unbrokenFrom;
   private long endOffset;
 
-  JournalChain() {}
+  JournalChain(IntFunction<String> fileNames) {
+    this.fileNames = fileNames;
+  }
 
   void add(JournalEntry entry, int file, int position) {
     if (entry.branch() != branch || entry.fromOffset() < endOffset) {
@@ -58,9 +62,9 @@ public final class JournalChain {
   }
 
   /** Visits the entries that end after the offset. Blocks. */
-  public void readAfter(Disk disk, long offset, Visitor visitor) throws IOException {
-    try (DiskFile first = disk.open(JournalFormat.name(fileOf(0)));
-        DiskFile last = disk.open(JournalFormat.name(fileOf(Math.max(0, count - 1))))) {
+  void readAfter(Disk disk, long offset, Visitor visitor) throws IOException {
+    try (DiskFile first = disk.open(fileNames.apply(fileOf(0)));
+        DiskFile last = disk.open(fileNames.apply(fileOf(Math.max(0, count - 1))))) {
       int from = count;
       while (from > 0 && header(from - 1, first, last).endOffset() > offset) {
         from--;

@@ -30,6 +30,9 @@ final class JournalFormat {
   /** Above the entries that may wait for a write, and so above any valid length. */
   static final int MAX_BLOCK_BYTES = 16 << 20;
 
+  /** A start reads no more of a file. */
+  static final int MAX_READ_BYTES = 2 * Journal.MAX_FILE_BYTES;
+
   private static final int VERSION = 0;
   private static final int HEADER_BYTES = 16;
   private static final int CRC_AT = 8;

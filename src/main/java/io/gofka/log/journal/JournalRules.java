@@ -1,6 +1,10 @@
 package io.gofka.log.journal;
 
+import io.gofka.log.journal.JournalContent.LogKey;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Decides where a journal's blocks go, and when a file may be used again. Without I/O or clock: the
@@ -13,6 +17,9 @@ import java.util.BitSet;
  *   <li>CHECKPOINT → OPEN when all shards have synced their logs, and a block says so.
  *   <li>Each state → CLOSED after a failure. A later entry could not continue the lost entries.
  * </ul>
+ *
+ * <p>A checkpoint can end without a log that can't be synced, if the log's entries are saved first.
+ * That log gets no further entry until a later checkpoint has synced it.
  */
 final class JournalRules {
   /** A file is cut after this time. So a record's bytes are gone after three such periods. */
@@ -38,6 +45,8 @@ final class JournalRules {
 
   private final int shards;
   private final BitSet awaited = new BitSet();
+  private final Set<LogKey> unsynced = new LinkedHashSet<>();
+  private Set<LogKey> saved = Set.of();
   private State state = State.CLOSED;
   private long checkpoint;
   private Ending ending = new CreateFiles();
@@ -56,6 +65,15 @@ final class JournalRules {
 
   boolean takesEntries() {
     return state != State.CLOSED && position < maxFileBytes;
+  }
+
+  boolean takesEntriesOf(LogKey log) {
+    return takesEntries() && !saved.contains(log) && !unsynced.contains(log);
+  }
+
+  /** The logs whose entries have to be saved before {@link #end}. */
+  Set<LogKey> unsyncedLogs() {
+    return new LinkedHashSet<>(unsynced);
   }
 
   /** How much of the current file is used: 1 if the journal takes no entries. */
@@ -89,6 +107,11 @@ final class JournalRules {
     return true;
   }
 
+  /** The current file counts as old from now on. */
+  void expire(long nowMs) {
+    fileSinceMs = nowMs - MAX_FILE_AGE_MS;
+  }
+
   /** A checkpoint begins. */
   void onFailed() {
     beginCheckpoint(State.CLOSED, new CreateFiles());
@@ -97,12 +120,14 @@ final class JournalRules {
   /**
    * The shard has synced every log that had an entry when that checkpoint began.
    *
+   * @param except the logs that it can't sync
    * @return whether it was the last shard, so that {@link #end} is due
    */
-  boolean onLogsSynced(int shard, long ofCheckpoint) {
+  boolean onLogsSynced(int shard, long ofCheckpoint, List<LogKey> except) {
     if (ofCheckpoint != checkpoint || !awaited.get(shard)) {
       return false;
     }
+    unsynced.addAll(except);
     awaited.clear(shard);
     return awaited.isEmpty();
   }
@@ -126,6 +151,7 @@ final class JournalRules {
     if (state == State.CLOSED) {
       beginFile(0, nowMs);
     }
+    saved = Set.copyOf(unsynced);
     maxFileBytes = nextMaxFileBytes;
     state = State.OPEN;
   }
@@ -134,6 +160,7 @@ final class JournalRules {
     state = next;
     ending = how;
     checkpoint++;
+    unsynced.clear();
     awaited.set(0, shards);
   }
 

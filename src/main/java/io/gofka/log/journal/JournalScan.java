@@ -19,37 +19,71 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 
 /**
  * Reads the files of a journal; for a worker. The block with the highest sequence number says which
  * blocks are needed. All others are left over from a file's earlier use.
  */
-public final class JournalScan {
+public final class JournalScan implements AutoCloseable {
   private static final Logger LOG = Loggers.of(JournalScan.class);
 
   private record Found(int file, int position, BlockHeader header) {}
 
   private final Disk disk;
+  private final IntFunction<String> fileNames;
   private final Map<Integer, DiskFile> files = new TreeMap<>();
   private final NavigableMap<Long, Found> blocks = new TreeMap<>();
-  private final Map<JournalContent.Key, JournalChain> chains = new HashMap<>();
+  private final Map<JournalContent.LogKey, JournalChain> chains = new HashMap<>();
 
-  private JournalScan(Disk disk) {
+  private JournalScan(Disk disk, IntFunction<String> fileNames) {
     this.disk = disk;
+    this.fileNames = fileNames;
   }
 
   public static JournalContent read(Disk disk) throws IOException {
-    var scan = new JournalScan(disk);
-    try {
-      return scan.run();
-    } finally {
-      scan.files.values().forEach(DiskFile::release);
+    List<String> names = disk.list(Disk.ROOT);
+    JournalContent content;
+    try (var scan = new JournalScan(disk, JournalFormat::name)) {
+      content = scan.readBothFiles(names);
+    }
+    if (names.contains(LogFiles.SAVED_ENTRIES)) {
+      content.add(readSaved(disk, LogFiles.SAVED_ENTRIES));
+    } else if (names.contains(LogFiles.SAVED_ENTRIES_IN_USE)) {
+      content.add(new JournalContent(Map.of(), false, true, 0));
+    }
+    if (content.isDamaged()) {
+      LOG.error(
+          "The journal in {} is damaged, or lacks a file. If only the process has ended, no record is lost. After a power failure, acknowledged records may be missing on this broker. See `gofka doctor`",
+          disk.description());
+    }
+    return content;
+  }
+
+  /** Reads the file of {@link SavedEntries}. The chains expect it under its final name. */
+  static JournalContent readSaved(Disk disk, String name) throws IOException {
+    try (var scan = new JournalScan(disk, _ -> LogFiles.SAVED_ENTRIES)) {
+      scan.files.put(0, disk.open(name));
+      Set<Long> salts = new TreeSet<>();
+      scan.addSalt(0, salts);
+      boolean isWhole =
+          !salts.isEmpty() && scan.readBlocks(salts.iterator().next()) && scan.isLastBlockEmpty();
+      return new JournalContent(scan.chains, isWhole, !isWhole, disk.size(name));
     }
   }
 
-  private JournalContent run() throws IOException {
-    List<String> names = disk.list(Disk.ROOT);
+  private boolean isLastBlockEmpty() {
+    return !blocks.isEmpty()
+        && blocks.lastEntry().getValue().header().length() == JournalFormat.BLOCK_HEADER_BYTES;
+  }
+
+  @Override
+  public void close() {
+    files.values().forEach(DiskFile::release);
+  }
+
+  private JournalContent readBothFiles(List<String> names) throws IOException {
     Set<Long> salts = new TreeSet<>();
     long sizeBytes = 0;
     for (int file = 0; file < FILES; file++) {
@@ -68,11 +102,6 @@ public final class JournalScan {
     boolean lacksFile =
         files.size() < FILES && (wasInUse || !blocks.isEmpty() || !files.containsKey(0));
     boolean isDamaged = !isWhole || lacksFile;
-    if (isDamaged) {
-      LOG.error(
-          "The journal in {} is damaged, or lacks a file. If only the process has ended, no record is lost. After a power failure, acknowledged records may be missing on this broker. See `gofka doctor`",
-          disk.description());
-    }
     return new JournalContent(chains, isWhole && files.size() == FILES, isDamaged, sizeBytes);
   }
 
@@ -105,7 +134,7 @@ public final class JournalScan {
   }
 
   private void findBlocks(int file, long salt) throws IOException {
-    long size = Math.min(files.get(file).size(), 2L * Journal.MAX_FILE_BYTES);
+    long size = Math.min(files.get(file).size(), JournalFormat.MAX_READ_BYTES);
     int position = PAGE_BYTES;
     while (position < size) {
       Optional<BlockHeader> header = blockAt(file, position, salt).map(JournalFormat::headerOf);
@@ -131,7 +160,8 @@ public final class JournalScan {
       block.skipBytes(entry.sizeBytes());
       chains
           .computeIfAbsent(
-              new JournalContent.Key(entry.topicId(), entry.partition()), _ -> new JournalChain())
+              new JournalContent.LogKey(entry.topicId(), entry.partition()),
+              _ -> new JournalChain(fileNames))
           .add(entry, at.file(), position);
     }
   }

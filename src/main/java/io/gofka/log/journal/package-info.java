@@ -21,6 +21,11 @@
  * followed by a checkpoint too, after which both files are created anew. Until then, and while both
  * files are in use, each append syncs its segment.
  *
+ * <p>A checkpoint copies the entries of logs that can't be opened or synced to {@code
+ * journal.saved}, which has the same format, and which is replaced atomically. For a log in that
+ * file, a start ignores the other two files. {@code run.journal.saved} says that the file must
+ * exist.
+ *
  * <h2>Invariants</h2>
  *
  * <ol>
@@ -30,7 +35,7 @@
  *   <li>Indexes, snapshots, {@code synced-offset} and compaction rely only on synced segments.
  *   <li>Replay only appends, and only where the log's last batch fits. So it can only produce a log
  *       that this replica once had.
- *   <li>A file is reused only when each of its logs is synced, deleted or set aside.
+ *   <li>A file is reused only when each of its logs is synced, deleted, set aside or saved.
  *   <li>A log's start never passes its synced records. Otherwise it could lie inside a lost batch.
  * </ol>
  *
@@ -60,7 +65,7 @@
  *   <tr><td>A write or sync of the journal fails, or the disk is full</td>
  *       <td>The waiting logs sync their segments.</td></tr>
  *   <tr><td>A log with entries can't be opened or synced</td>
- *       <td>The checkpoint waits for it. Meanwhile appends are slower, but as safe.</td></tr>
+ *       <td>The checkpoint waits a minute, and then saves the log's entries.</td></tr>
  * </table>
  */
 package io.gofka.log.journal;

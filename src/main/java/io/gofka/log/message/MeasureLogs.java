@@ -3,7 +3,6 @@ package io.gofka.log.message;
 import io.gofka.log.disk.SyncWaits;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,18 +29,15 @@ public enum MeasureLogs {
    * @param slowMeanMs see {@link SyncWaits#slowMeanMs}
    * @param journalBytes the size of the journal's files
    * @param wasJournalDamaged whether the start may have lost records of the journal
-   * @param awaitedLog {@code topic-N} of a log that has held up a checkpoint for a minute
    */
   public record SyncMeasures(
       SyncWaits.Totals ofJournal,
       SyncWaits.Totals ofSegments,
       long slowMeanMs,
       long journalBytes,
-      boolean wasJournalDamaged,
-      Optional<String> awaitedLog) {
+      boolean wasJournalDamaged) {
     public static final SyncMeasures NONE =
-        new SyncMeasures(
-            SyncWaits.Totals.NONE, SyncWaits.Totals.NONE, 0, 0, false, Optional.empty());
+        new SyncMeasures(SyncWaits.Totals.NONE, SyncWaits.Totals.NONE, 0, 0, false);
 
     /** For two shards, which share the journal. */
     public SyncMeasures plus(SyncMeasures other) {
@@ -50,8 +46,7 @@ public enum MeasureLogs {
           ofSegments.plus(other.ofSegments),
           Math.max(slowMeanMs, other.slowMeanMs),
           Math.max(journalBytes, other.journalBytes),
-          wasJournalDamaged || other.wasJournalDamaged,
-          awaitedLog.or(other::awaitedLog));
+          wasJournalDamaged || other.wasJournalDamaged);
     }
 
     /** For all shards, by the path of the log directory. */

@@ -75,7 +75,8 @@ public final class JournalReplay {
       long fromOffset = log.logEndOffset();
       log.replaying(true);
       // A full disk must not keep the log closed: only an open log frees space.
-      ReserveUse.withAll(() -> chain.readAfter(log.disk(), fromOffset - 1, this::onEntry));
+      ReserveUse.withAll(
+          () -> journal.readAfter(log.disk(), log.partition(), fromOffset - 1, this::onEntry));
       log.replaying(false);
       log.durability().onReplayed(log.logEndOffset() - fromOffset);
       finish();

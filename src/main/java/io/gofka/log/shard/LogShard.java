@@ -334,15 +334,7 @@ public final class LogShard {
     measurements =
         () ->
             new ShardMeasurement(
-                table,
-                loop,
-                leading,
-                writes,
-                directories,
-                replication,
-                pace,
-                resources.journals(),
-                journals::awaitedLog);
+                table, loop, leading, writes, directories, replication, pace, resources.journals());
   }
 
   // ---- for the verticle and for tests

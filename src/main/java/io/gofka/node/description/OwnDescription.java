@@ -160,8 +160,7 @@ final class OwnDescription {
 
   private static void addSyncTrouble(DescribedDirectory directory, Map<String, SyncMeasures> all) {
     SyncMeasures syncs = all.getOrDefault(directory.path(), SyncMeasures.NONE);
-    var trouble =
-        new SyncTrouble(syncs.slowMeanMs(), syncs.wasJournalDamaged(), syncs.awaitedLog());
+    var trouble = new SyncTrouble(syncs.slowMeanMs(), syncs.wasJournalDamaged());
     if (!trouble.equals(SyncTrouble.NONE)) {
       directory.unknownTaggedFields(GofkaField.SYNC_TROUBLE.of(trouble));
     }

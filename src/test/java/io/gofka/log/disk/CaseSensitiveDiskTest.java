@@ -55,6 +55,16 @@ class CaseSensitiveDiskTest {
   }
 
   @Test
+  void savedEntriesOfTheJournalCanBeReplaced() throws IOException {
+    Disk disk = shard();
+    disk.write(LogFiles.SAVED_ENTRIES + Disk.TEMPORARY, new byte[7]);
+
+    disk.rename(LogFiles.SAVED_ENTRIES + Disk.TEMPORARY, LogFiles.SAVED_ENTRIES);
+
+    assertEquals(7, stored.size(LogFiles.SAVED_ENTRIES));
+  }
+
+  @Test
   void foldersOfSeveralShardsAreFoundAfterAPowerFailureAndOnLinux() throws IOException {
     Disk one = shard();
     Disk other = shard();

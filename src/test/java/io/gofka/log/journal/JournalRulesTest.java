@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.journal.JournalContent.LogKey;
 import io.gofka.log.journal.JournalRules.CreateFiles;
 import io.gofka.log.journal.JournalRules.Ending;
 import io.gofka.log.journal.JournalRules.Place;
 import io.gofka.log.journal.JournalRules.Release;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class JournalRulesTest {
@@ -22,11 +26,11 @@ class JournalRulesTest {
 
   @Test
   void journalOpensWhenAllShardsHaveSyncedWhatTheLastRunLeft() {
-    assertFalse(rules.onLogsSynced(0, 0));
-    assertFalse(rules.onLogsSynced(0, 0));
+    assertFalse(rules.onLogsSynced(0, 0, List.of()));
+    assertFalse(rules.onLogsSynced(0, 0, List.of()));
     assertFalse(rules.mayEnd());
 
-    assertTrue(rules.onLogsSynced(1, 0));
+    assertTrue(rules.onLogsSynced(1, 0, List.of()));
     assertEquals(new CreateFiles(), rules.end());
     assertFalse(rules.takesEntries());
 
@@ -78,15 +82,34 @@ class JournalRulesTest {
     fillFile();
     assertTrue(rules.maybeSwitch(0));
     long before = rules.checkpoint();
-    assertFalse(rules.onLogsSynced(0, before));
+    assertFalse(rules.onLogsSynced(0, before, List.of()));
 
     rules.onFailed();
 
     assertFalse(rules.takesEntries());
-    assertFalse(rules.onLogsSynced(1, before));
-    assertFalse(rules.onLogsSynced(1, rules.checkpoint()));
+    assertFalse(rules.onLogsSynced(1, before, List.of()));
+    assertFalse(rules.onLogsSynced(1, rules.checkpoint(), List.of()));
     assertEquals(new CreateFiles(), endCheckpoint());
     assertEquals(new Place(0, PAGE_BYTES, 2, 2), rules.place(PAGE_BYTES));
+  }
+
+  @Test
+  void unsyncedLogGetsNoEntryUntilALaterCheckpointHasSyncedIt() {
+    var log = new LogKey(new UUID(1, 2), 3);
+    assertEquals(new CreateFiles(), endCheckpoint());
+    rules.expire(0);
+    assertTrue(rules.maybeSwitch(0));
+
+    assertFalse(rules.onLogsSynced(0, rules.checkpoint(), List.of(log)));
+    assertFalse(rules.takesEntriesOf(log));
+    assertTrue(rules.takesEntriesOf(new LogKey(log.topicId(), 4)));
+    assertEquals(Set.of(log), rules.unsyncedLogs());
+    assertEquals(new Release(0, PAGE_BYTES), endCheckpoint());
+
+    assertTrue(rules.maybeSwitch(MAX_FILE_AGE_MS));
+    assertFalse(rules.takesEntriesOf(log));
+    assertEquals(new Release(1, PAGE_BYTES), endCheckpoint());
+    assertTrue(rules.takesEntriesOf(log));
   }
 
   private void fillFile() {
@@ -97,7 +120,7 @@ class JournalRulesTest {
 
   private Ending endCheckpoint() {
     for (int shard = 0; shard < SHARDS; shard++) {
-      boolean isLast = rules.onLogsSynced(shard, rules.checkpoint());
+      boolean isLast = rules.onLogsSynced(shard, rules.checkpoint(), List.of());
       assertTrue(!isLast || rules.mayEnd());
     }
     Ending ending = rules.end();

@@ -15,7 +15,6 @@ import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
 import io.gofka.log.message.MeasureLogs.SyncMeasures;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeMetricsTest {
@@ -60,9 +59,7 @@ class NodeMetricsTest {
 
   @Test
   void shardsAddUpTheirSyncsAndShareTheJournal() {
-    var syncs =
-        new SyncMeasures(
-            new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, true, Optional.empty());
+    var syncs = new SyncMeasures(new Totals(3, 250, 700), new Totals(1, 40, 9), 0, 8_192, true);
     LogMeasures shard = shard(new DirectoryMeasures("/a", false, Map.of(), 0, syncs), false, 0);
     String text = NodeMetrics.text(List.of(shard, shard), List.of(), JVM);
     assertHas(text, "gofka_log_syncs_total{directory=\"/a\",target=\"journal\"} 6");

@@ -1,8 +1,10 @@
 package io.gofka.log.shard.append;
 
+import io.gofka.common.Counts;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.journal.Journal;
 import io.gofka.log.shard.table.PartitionTable;
 import io.gofka.log.shard.table.ShardPartition;
@@ -16,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
@@ -33,6 +34,9 @@ import org.slf4j.Logger;
  * whole file system would put thousands of writes before the next block. More logs sync at a time
  * while the other file fills faster than the checkpoint advances: once that file is full, every
  * append syncs its own segment.
+ *
+ * <p>After a minute, a checkpoint ends without the logs that can't be opened or synced. The journal
+ * saves their entries, and every later checkpoint tries these logs once.
  */
 final class JournalCheckpoints {
   private static final Logger LOG = Loggers.of(JournalCheckpoints.class);
@@ -48,10 +52,19 @@ final class JournalCheckpoints {
   /** A checkpoint should end when this share of the other file is used. */
   private static final double END_AT_SHARE = 0.75;
 
-  private static final int PAUSES_UNTIL_WARNING = 60;
+  private static final int PAUSES_UNTIL_SAVING = 60;
 
   /** Interval for checking the age of the journal's file. */
   private static final long AGE_CHECK_MS = 60_000;
+
+  /** Has an identity, since a log's earlier sync can end after its next sync has begun. */
+  private static final class Sync {
+    final ShardPartition partition;
+
+    Sync(ShardPartition partition) {
+      this.partition = partition;
+    }
+  }
 
   private final PartitionTable table;
   private final Loop loop;
@@ -65,11 +78,12 @@ final class JournalCheckpoints {
   private final Set<ShardPartition> journaled = new LinkedHashSet<>();
   private final SequencedSet<ShardPartition> due = new LinkedHashSet<>();
   private final Set<ShardPartition> postponed = new LinkedHashSet<>();
-  private final List<ShardPartition> syncing = new ArrayList<>();
-  private Optional<TopicIdPartition> awaitedLog = Optional.empty();
+  private final Set<ShardPartition> saved = new LinkedHashSet<>();
+  private final List<Sync> syncing = new ArrayList<>();
   private int dueAtBegin;
   private long checkpoint;
   private long pauses;
+  private boolean hasReported;
   private boolean hasStarted;
   private boolean isWaiting;
 
@@ -112,10 +126,27 @@ final class JournalCheckpoints {
         AGE_CHECK_MS,
         () -> {
           if (!table.isStopping()) {
+            postponeStuckSyncs();
             journal.maybeSwitch();
             checkAgeLater();
           }
         });
+  }
+
+  /** A sync stays queued for as long as its log is broken. */
+  private void postponeStuckSyncs() {
+    for (Sync sync : List.copyOf(syncing)) {
+      if (!sync.partition.isGone() && !sync.partition.state().isWhole()) {
+        onSyncFailed(sync);
+      }
+    }
+  }
+
+  /** Only a checkpoint drops the log's saved entries, and lets the log use the journal again. */
+  void onLogWorks(ShardPartition partition) {
+    if (saved.contains(partition)) {
+      journal.switchSoon();
+    }
   }
 
   void onEntry(ShardPartition partition) {
@@ -147,7 +178,9 @@ final class JournalCheckpoints {
 
   private void begin(long number) {
     checkpoint = Math.max(checkpoint, number);
+    hasReported = false;
     due.addAll(journaled);
+    due.addAll(saved);
     journaled.clear();
     dueAtBegin = due.size();
     proceed();
@@ -161,43 +194,42 @@ final class JournalCheckpoints {
       }
       ShardPartition next = due.removeFirst();
       if (next.isGone()) {
-        syncing.add(next); // Its removal has left a sync to the ordered worker.
-        work.inOrder(() -> true, _ -> onSyncEnded(next), _ -> onSyncEnded(next));
+        Sync sync = addSync(next); // Its removal has left a sync to the ordered worker.
+        work.inOrder(() -> true, _ -> onSyncEnded(sync), _ -> onSyncEnded(sync));
       } else if (!next.state().isWhole() || (next.isHeld() && !isSynced(next))) {
         postponed.add(next);
       } else if (!isSynced(next)) {
         sync(next, pool);
       }
     }
-    if (isWaiting || !syncing.isEmpty() || table.isStopping()) {
+    if (isWaiting || hasReported || !syncing.isEmpty() || table.isStopping()) {
       return;
     }
-    noteAwaitedLog();
-    if (!postponed.isEmpty()) {
-      pause();
-    } else if (journal.onLogsSynced(table.shard(), checkpoint)) {
+    if (!saved.containsAll(postponed) && pauses++ < PAUSES_UNTIL_SAVING) {
+      pause(RETRY_MS);
+    } else {
+      report();
+    }
+  }
+
+  private void report() {
+    List<TopicIdPartition> unsynced = postponed.stream().map(ShardPartition::id).toList();
+    if (!saved.containsAll(postponed)) {
+      LOG.warn(
+          "The journal in {} keeps the last records of {} in {}, until they can be synced. {} is among them",
+          directory,
+          Counts.of(unsynced.size(), "log"),
+          LogFiles.SAVED_ENTRIES,
+          unsynced.getLast());
+    }
+    saved.clear();
+    saved.addAll(postponed);
+    postponed.clear();
+    pauses = 0;
+    hasReported = true;
+    if (journal.onLogsSynced(table.shard(), checkpoint, unsynced)) {
       end();
     }
-  }
-
-  private void noteAwaitedLog() {
-    pauses = postponed.isEmpty() ? 0 : pauses + 1;
-    awaitedLog =
-        postponed.stream()
-            .findFirst()
-            .filter(_ -> pauses >= PAUSES_UNTIL_WARNING)
-            .map(ShardPartition::id);
-    if (pauses == PAUSES_UNTIL_WARNING) {
-      LOG.warn(
-          "The journal in {} waits until {} can be synced, and other partitions may be slower meanwhile. See `gofka doctor`",
-          directory,
-          awaitedLog.orElseThrow());
-    }
-  }
-
-  /** A log that can't be opened or synced, if the checkpoint has waited a minute for such logs. */
-  Optional<TopicIdPartition> awaitedLog() {
-    return awaitedLog;
   }
 
   private boolean isBehind() {
@@ -213,27 +245,36 @@ final class JournalCheckpoints {
   private void sync(ShardPartition partition, Pool pool) {
     try {
       DiskTask flush = partition.log().flush();
-      syncing.add(partition);
+      Sync sync = addSync(partition);
       work.doIn(
           pool,
           partition,
           flush,
           () -> {
             noteSynced(partition);
-            onSyncEnded(partition);
+            onSyncEnded(sync);
           },
-          () -> {
-            postponed.add(partition);
-            onSyncEnded(partition);
-          });
+          () -> onSyncFailed(sync));
     } catch (IOException failure) {
       postponed.add(partition);
       failures.onFailure(partition, failure);
     }
   }
 
-  private void onSyncEnded(ShardPartition partition) {
-    syncing.remove(partition);
+  private Sync addSync(ShardPartition partition) {
+    syncing.add(new Sync(partition));
+    return syncing.getLast();
+  }
+
+  private void onSyncFailed(Sync sync) {
+    if (syncing.contains(sync)) {
+      postponed.add(sync.partition);
+      onSyncEnded(sync);
+    }
+  }
+
+  private void onSyncEnded(Sync sync) {
+    syncing.remove(sync);
     loop.soon(this::proceed);
   }
 
@@ -242,10 +283,10 @@ final class JournalCheckpoints {
     proceed();
   }
 
-  private void pause() {
+  private void pause(long delayMs) {
     isWaiting = true;
     loop.after(
-        RETRY_MS,
+        delayMs,
         () -> {
           due.addAll(postponed);
           postponed.clear();
@@ -255,6 +296,7 @@ final class JournalCheckpoints {
 
   private void end() {
     long salt = uniqueIds.get().getLeastSignificantBits();
+    long beganMs = loop.nowMs();
     isWaiting = true;
     work.in(
         ShardPools.journal(table.shard(), directory),
@@ -263,7 +305,8 @@ final class JournalCheckpoints {
           if (isEnded) {
             resume();
           } else {
-            pause();
+            // An attempt can read the whole journal.
+            pause(Math.max(RETRY_MS, 10 * (loop.nowMs() - beganMs)));
           }
         },
         interrupted -> LOG.debug("The wait for the journal has ended early", interrupted));
@@ -272,7 +315,8 @@ final class JournalCheckpoints {
   /** After the stop has synced the logs: whether no log needs its entries. */
   boolean isAllSynced() {
     return hasStarted
-        && Stream.of(journaled, due, syncing, postponed)
+        && syncing.stream().allMatch(sync -> isSynced(sync.partition))
+        && Stream.of(journaled, due, postponed, saved)
             .flatMap(Collection::stream)
             .allMatch(JournalCheckpoints::isSynced);
   }

@@ -1,7 +1,6 @@
 package io.gofka.log.shard.append;
 
 import io.gofka.common.Loggers;
-import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.SyncWaits;
 import io.gofka.log.journal.Journal;
@@ -81,10 +80,6 @@ final class ShardJournal {
     return journal.found();
   }
 
-  Optional<TopicIdPartition> awaitedLog() {
-    return checkpoints.awaitedLog();
-  }
-
   void start() {
     checkpoints.start();
   }
@@ -110,6 +105,7 @@ final class ShardJournal {
   void noteEnd(ShardPartition partition) {
     PartitionLog log = partition.log();
     long endOffset = log.logEndOffset();
+    checkpoints.onLogWorks(partition);
     if (log.durability().syncedOffset() < endOffset) {
       return;
     }

@@ -1,6 +1,5 @@
 package io.gofka.log.shard.append;
 
-import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.journal.Journal;
 import io.gofka.log.journal.JournalContent;
@@ -62,11 +61,6 @@ public final class ShardJournals {
   /** What the last run has left in the directory's journal. */
   public JournalContent found(LogDirectory directory) {
     return hasJournal(directory) ? journals.get(directory.name()).found() : JournalContent.none();
-  }
-
-  /** See {@link JournalCheckpoints#awaitedLog}. */
-  public Optional<TopicIdPartition> awaitedLog(String directory) {
-    return Optional.ofNullable(journals.get(directory)).flatMap(ShardJournal::awaitedLog);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.gofka.log.shard.query;
 
-import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.SyncWaits;
 import io.gofka.log.journal.Journal;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Adds up the partitions of a shard for one {@link MeasureLogs}. */
 public final class ShardMeasurement {
@@ -38,7 +36,6 @@ public final class ShardMeasurement {
   private final ShardReplication replication;
   private final DiskPace pace;
   private final Map<String, Journal> journals;
-  private final Function<String, Optional<TopicIdPartition>> awaitedLog;
   private final Map<String, Sum> byDirectory = new HashMap<>();
   private final Sum withoutFolder = new Sum();
   private ReplicaMeasures replicas = ReplicaMeasures.NONE;
@@ -51,8 +48,7 @@ public final class ShardMeasurement {
       ShardDirectories directories,
       ShardReplication replication,
       DiskPace pace,
-      Map<String, Journal> journals,
-      Function<String, Optional<TopicIdPartition>> awaitedLog) {
+      Map<String, Journal> journals) {
     this.table = table;
     this.loop = loop;
     this.leading = leading;
@@ -61,7 +57,6 @@ public final class ShardMeasurement {
     this.replication = replication;
     this.pace = pace;
     this.journals = journals;
-    this.awaitedLog = awaitedLog;
   }
 
   public void start(MeasureLogs request, Consumer<LogMeasures> reply) {
@@ -113,8 +108,7 @@ public final class ShardMeasurement {
         waits.totals(SyncWaits.Target.SEGMENT),
         waits.slowMeanMs(loop.nowMs()),
         journal.map(Journal::sizeBytes).orElse(0L),
-        journal.filter(it -> it.found().mayHaveLostRecords()).isPresent(),
-        awaitedLog.apply(directory).map(TopicIdPartition::toString));
+        journal.filter(it -> it.found().mayHaveLostRecords()).isPresent());
   }
 
   private static final class Sum {

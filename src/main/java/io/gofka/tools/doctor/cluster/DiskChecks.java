@@ -195,13 +195,6 @@ public final class DiskChecks {
               .formatted(place),
           "Check the disk, and that nothing deletes the journal's files. Have producers send their last records again. If the node's log names *.journal.damaged files, keep them: they have records that couldn't be restored. The node's next start ends this warning.");
     }
-    if (trouble.awaitedLog().isPresent()) {
-      verdict.warn(
-          Cause.JOURNAL_BLOCKED,
-          "The journal of %s waits for the log of %s, which can't be opened or synced. Meanwhile the directory's other partitions can be much slower, and deleted records stay in the journal."
-              .formatted(place, trouble.awaitedLog().get()),
-          "Bring that log back: the node's log says what is wrong with it, and after a failed sync a restart restores it from the journal. Or reassign the replica, or delete its topic. Keep the journal's files: they may have the only copy of the log's last records.");
-    }
   }
 
   /** The ids of the nodes with a disk that is stalled, or was within the last minute. */

@@ -16,6 +16,7 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.disk.BrokenFolderDisk;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
  * deletions, checkpoints, replays and stops. Each record that was acknowledged or readable stays.
  */
 public class JournalCrashTest {
-  private static final Seeds SEEDS = Seeds.of(20, 400, 0).sharedBy(2);
+  private static final Seeds SEEDS = Seeds.of(20, 400, 0).sharedBy(3);
   private static final List<Fault> FAULTS = List.of(Fault.values());
   private static final int LIVES = 6;
   private static final int STEPS = 120;
@@ -52,8 +53,14 @@ public class JournalCrashTest {
     SEEDS.forEach(seed -> run(seed, true));
   }
 
+  @Test
+  void powerFailuresLoseNothingOfALogThatCannotBeSynced() {
+    SEEDS.forEach(
+        seed -> assertDoesNotThrow(new Run(seed, seed % 2 == 1, true)::run, "seed " + seed));
+  }
+
   public static void run(long seed, boolean hasFaults) {
-    assertDoesNotThrow(new Run(seed, hasFaults)::run, "seed " + seed);
+    assertDoesNotThrow(new Run(seed, hasFaults, false)::run, "seed " + seed);
   }
 
   private record Sent(TopicIdPartition partition, List<String> values, List<AppendResult> answer) {}
@@ -62,10 +69,12 @@ public class JournalCrashTest {
 
   private static final class Run {
     private final boolean hasFaults;
+    private final boolean breaksFolders;
     private final Random random;
     private final MemoryDisk memory = new MemoryDisk();
     private final FaultyDisk faulty = new FaultyDisk(memory, "faulty");
-    private final StoppingDisk disk = new StoppingDisk(faulty);
+    private final BrokenFolderDisk broken = new BrokenFolderDisk(faulty);
+    private final StoppingDisk disk = new StoppingDisk(broken);
     private final ShardFixture fixture = new ShardFixture(disk);
     private final ManualShardHost host = fixture.host();
     private final List<Sent> unanswered = new ArrayList<>();
@@ -74,8 +83,9 @@ public class JournalCrashTest {
     private final long[] deletedBefore = new long[TOPIC.partitions().size()];
     private int sent;
 
-    Run(long seed, boolean hasFaults) {
+    Run(long seed, boolean hasFaults, boolean breaksFolders) {
       this.hasFaults = hasFaults;
+      this.breaksFolders = breaksFolders;
       this.random = new Random(seed);
     }
 
@@ -106,6 +116,7 @@ public class JournalCrashTest {
       }
       for (int step = 0; step < STEPS && !disk.isStopped(); step++) {
         step();
+        maybeBreakFolder();
         observe();
       }
       if (random.nextInt(4) == 0) {
@@ -123,6 +134,22 @@ public class JournalCrashTest {
         case 10 -> host.advance(200);
         case 11 -> host.runAll();
         default -> host.runSome();
+      }
+    }
+
+    /** The folder stays broken through the next start, or is mended. */
+    private void maybeBreakFolder() {
+      if (!breaksFolders || random.nextInt(25) > 0) {
+        return;
+      }
+      if (random.nextInt(3) == 0) {
+        broken.mend();
+      } else {
+        broken.breakFolder(TOPIC.partition(random.nextInt(readUpTo.length)).toString());
+      }
+      for (int second = 0; second < 65; second++) {
+        host.advance(1_000);
+        host.runAll();
       }
     }
 
@@ -174,6 +201,7 @@ public class JournalCrashTest {
     }
 
     private void check() throws IOException {
+      broken.mend();
       boolean isJournalDamaged = JournalScan.read(memory).isDamaged();
       fixture.start();
       for (int i = 0; i < readUpTo.length; i++) {

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,31 +150,6 @@ class SyncMeasuresTest {
     disk.kill();
     fixture.start();
     assertFalse(measured().wasJournalDamaged());
-  }
-
-  @Test
-  void logThatBlocksTheCheckpointIsReportedUntilItsTopicIsDeleted() throws IOException {
-    append("a", 0);
-    append(LARGE, 0);
-    disk.kill();
-    disk.put(LogFiles.segment(orders.toString(), 0), new byte[0]);
-    fixture.start();
-    passSeconds(50);
-    assertEquals(Optional.empty(), measured().awaitedLog());
-
-    passSeconds(20);
-    assertEquals(Optional.of("orders-0"), measured().awaitedLog());
-
-    fixture.delete(orders);
-    passSeconds(2);
-    assertEquals(Optional.empty(), measured().awaitedLog());
-  }
-
-  private void passSeconds(int count) {
-    for (int i = 0; i < count; i++) {
-      host.advance(1_000);
-      host.runAll();
-    }
   }
 
   /** Returns the size of the batch. */

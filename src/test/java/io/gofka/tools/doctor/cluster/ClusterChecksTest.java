@@ -2,7 +2,6 @@ package io.gofka.tools.doctor.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.connection.TopicLayout;
@@ -225,23 +224,11 @@ class ClusterChecksTest {
   @Test
   void slowSyncsAreNamedUnlessAStallExplainsThem() {
     var directory = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(90);
-    directory.unknownTaggedFields(
-        GofkaField.SYNC_TROUBLE.of(new SyncTrouble(240, false, Optional.empty())));
+    directory.unknownTaggedFields(GofkaField.SYNC_TROUBLE.of(new SyncTrouble(240, false)));
     nodes.get(2).directories(List.of(directory));
     assertProblems("WARNING DISK_TOO_SLOW");
     directory.diskHealth(DiskHealth.RECOVERING.code());
     assertProblems("WARNING DISK_STALLED");
-  }
-
-  @Test
-  void logThatBlocksTheJournalIsNamed() {
-    var directory = new DescribedDirectory().path("/data").totalBytes(100).usableBytes(90);
-    directory.unknownTaggedFields(
-        GofkaField.SYNC_TROUBLE.of(new SyncTrouble(0, false, Optional.of("orders-7"))));
-    nodes.get(2).directories(List.of(directory));
-
-    assertProblems("WARNING JOURNAL_BLOCKED");
-    assertTrue(findings().stream().anyMatch(it -> it.text().contains("the log of orders-7,")));
   }
 
   private List<String> ofNodes() {

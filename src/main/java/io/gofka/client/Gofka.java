@@ -212,12 +212,17 @@ public interface Gofka extends Sender, AutoCloseable {
    *
    * <p>The records of a partition come in their order, partitions are mixed. Only what the
    * subscriber asks for is fetched, with some records ahead.
+   *
+   * <p>If records are deleted before they are fetched, the stream fails with {@link
+   * GofkaException.Refused} and the code {@code OFFSET_OUT_OF_RANGE}, and names their offsets.
+   * Compaction is no such deletion.
    */
   @CheckReturnValue
   <K, V> Multi<KafkaRecord<K, V>> read(Topic<K, V> topic, Position from);
 
   /**
-   * Reads a range, and completes at its end.
+   * Reads a range, and completes at its end. It fails in the same way at deleted records, and also
+   * if a partition is truncated meanwhile.
    *
    * @param to the first position that isn't read; {@link Position#latest()} is the end of the topic
    *     at the time of subscription

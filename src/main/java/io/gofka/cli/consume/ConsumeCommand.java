@@ -5,6 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
 import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.client.ConsumerEvent;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -394,12 +395,18 @@ public final class ConsumeCommand implements Callable<Integer> {
   }
 
   private RecordSource member(Gofka kafka, Place start, OffsetRanges ranges, ReadWatch watch) {
-    var records = topics.consumer(kafka).group(group, start).stream();
+    var records = topics.consumer(kafka).group(group, start).onEvent(this::tellIfMissed).stream();
     if (end) {
       return new GroupSource(records, Optional.of(new GroupEnd(connection, kafka, group, ranges)));
     }
     Cancellable looks = watch.looks().subscribe().with(partitions -> {}, closed -> {});
     return new GroupSource(records.onTermination().invoke(looks::cancel), Optional.empty());
+  }
+
+  private void tellIfMissed(ConsumerEvent event) {
+    if (event instanceof ConsumerEvent.Missed) {
+      connection.warn(event.toString());
+    }
   }
 
   private boolean readsCommitted() {

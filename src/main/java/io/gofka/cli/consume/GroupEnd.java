@@ -6,9 +6,11 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.client.fetch.ReadLoss;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.admin.Tools;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -66,6 +68,13 @@ final class GroupEnd {
 
   private boolean isEmpty(TopicPartition partition, long offset) {
     var rest = new OffsetRanges(Map.of(partition, offset), Map.of(partition, ends.get(partition)));
-    return connection.await(ClientParts.of(kafka).reader().read(rest).toUni()) == null;
+    return connection.await(
+        ClientParts.of(kafka)
+            .reader()
+            .read(rest)
+            .toUni()
+            .map(Objects::isNull)
+            .onFailure(ReadLoss::isCauseOf)
+            .recoverWithItem(false)); // The member goes on behind them, and commits there.
   }
 }

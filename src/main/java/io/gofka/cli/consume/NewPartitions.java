@@ -1,9 +1,11 @@
 package io.gofka.cli.consume;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.client.fetch.ReadLoss;
 import io.gofka.client.fetch.Reader;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** For {@code --follow}: begins to read partitions that are new, or were away at the start. */
@@ -44,8 +47,24 @@ final class NewPartitions {
         .concatenating()
         .streams(Multi.createFrom().item(starts), looks.map(this::starts))
         .onItem()
-        .transformToMulti(offsets -> reader.read(OffsetRanges.withoutEnd(offsets)))
-        .merge(MAX_STREAMS);
+        .transformToMulti(this::read)
+        .merge(MAX_STREAMS)
+        .map(Supplier::get);
+  }
+
+  /** A failure becomes an item, or it would overtake the records that wait in the merge. */
+  private Multi<Supplier<KafkaRecord<byte[], byte[]>>> read(Map<TopicPartition, Long> starts) {
+    return reader
+        .read(OffsetRanges.withoutEnd(starts))
+        .<Supplier<KafkaRecord<byte[], byte[]>>>map(record -> () -> record)
+        .onFailure(ReadLoss::isCauseOf)
+        .recoverWithItem(NewPartitions::failing);
+  }
+
+  private static Supplier<KafkaRecord<byte[], byte[]>> failing(Throwable lost) {
+    return () -> {
+      throw (GofkaException) lost;
+    };
   }
 
   private Map<TopicPartition, Long> starts(List<PartitionLayout> partitions) {

@@ -31,17 +31,7 @@ final class RangeSource implements RecordSource {
 
   /** Records that are known to be there: it is a failure when none comes for so long. */
   static RangeSource of(Reader reader, OffsetRanges ranges, Duration maxIdle) {
-    return known(reader.read(ranges), ranges, maxIdle);
-  }
-
-  /** The same, which fails if records are deleted before they are read. */
-  static RangeSource whole(Reader reader, OffsetRanges ranges, Duration maxIdle) {
-    return known(reader.readWhole(ranges), ranges, maxIdle);
-  }
-
-  private static RangeSource known(
-      Multi<KafkaRecord<byte[], byte[]>> records, OffsetRanges ranges, Duration maxIdle) {
-    var source = new RangeSource(records, maxIdle, ranges.ends());
+    var source = new RangeSource(reader.read(ranges), maxIdle, ranges.ends());
     source
         .unfinished
         .entrySet()

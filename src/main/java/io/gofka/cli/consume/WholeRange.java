@@ -94,7 +94,7 @@ public final class WholeRange {
    */
   public boolean read(Consumer<KafkaRecord<byte[], byte[]>> action) {
     var reader = ClientParts.of(kafka).reader();
-    var source = RangeSource.whole(reader, found.ranges(), connection.timeout());
+    var source = RangeSource.of(reader, found.ranges(), connection.timeout());
     var run =
         new PrintRun(
             (record, out) -> action.accept(record),

@@ -1,11 +1,9 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
-import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.Position;
-import io.gofka.client.Topic;
+import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
 import io.gofka.tools.letters.DeadLetters;
@@ -36,15 +34,14 @@ final class LetterParts {
   List<KafkaRecord<byte[], byte[]>> next() {
     TopicPartition partition = starts.firstKey();
     long end = ends.get(partition);
+    var rest =
+        new OffsetRanges(Map.of(partition, starts.remove(partition)), Map.of(partition, end));
     AtomicLong bytes = new AtomicLong();
     List<KafkaRecord<byte[], byte[]>> part =
         connection.await(
-            kafka
-                .read(
-                    Topic.of(partition.topic(), Codec.bytes(), Codec.bytes()),
-                    partition.partition(),
-                    Position.offset(starts.remove(partition)),
-                    Position.offset(end))
+            ClientParts.of(kafka)
+                .reader()
+                .read(rest)
                 .select()
                 .first(
                     record -> bytes.getAndAdd(DeadLetters.sizeOf(record)) < DeadLetters.FULL_BYTES)

@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.ConsumerEvent;
 import io.gofka.client.ConsumerEvent.Assigned;
 import io.gofka.client.ConsumerEvent.Failed;
+import io.gofka.client.ConsumerEvent.Missed;
 import io.gofka.client.ConsumerEvent.Revoked;
 import io.gofka.client.ConsumerEvent.Stuck;
 import io.gofka.client.NotAcknowledged;
@@ -55,6 +56,8 @@ final class ConsumerEvents {
     log(event);
     if (event instanceof ConsumerEvent.Assigned || event instanceof ConsumerEvent.Revoked) {
       observer.meters().add(Metric.CONSUMER_REBALANCES, 1);
+    } else if (event instanceof Missed missed) {
+      observer.meters().add(Metric.CONSUMER_MISSED, missed.nextOffset() - missed.offset());
     }
     if (listener.isEmpty()) {
       return Future.succeededFuture();
@@ -119,7 +122,7 @@ final class ConsumerEvents {
       case Failed failed
           when failed.attempt() == 1 && !(failed.cause() instanceof NotAcknowledged) ->
           LOG.warn("{}: {}", name, event, failed.cause());
-      case Failed _, Stuck _ -> LOG.warn("{}: {}", name, event);
+      case Failed _, Missed _, Stuck _ -> LOG.warn("{}: {}", name, event);
       case Assigned _, Revoked _ -> LOG.info("{}: {}", name, event);
     }
   }

@@ -103,7 +103,14 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
         new LagGauges(observer().meters(), some -> partitions.find(some, new Place.Latest()));
     this.positions =
         new Positions(
-            loop, cluster.backoff(), group, consumption, member, partitions, this::onFailed);
+            loop,
+            cluster.backoff(),
+            group,
+            consumption,
+            member,
+            partitions,
+            events,
+            this::onFailed);
     this.commits =
         guarantee == Guarantee.EXACTLY_ONCE
             ? new TransactionalCommits(

@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerEvent;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Failures;
@@ -32,6 +33,7 @@ final class Positions {
   private final Consumption consumption;
   private final ClusterAccess.Member member;
   private final ClusterAccess.Partitions partitions;
+  private final ConsumerEvents events;
   private final Consumer<Throwable> onFailure;
   private boolean isClosed;
 
@@ -45,6 +47,7 @@ final class Positions {
       Consumption consumption,
       ClusterAccess.Member member,
       ClusterAccess.Partitions partitions,
+      ConsumerEvents events,
       Consumer<Throwable> onFailure) {
     this.loop = loop;
     this.retryMs = backoff.constantMs(RETRY_MS);
@@ -52,6 +55,7 @@ final class Positions {
     this.consumption = consumption;
     this.member = member;
     this.partitions = partitions;
+    this.events = events;
     this.onFailure = onFailure;
   }
 
@@ -113,18 +117,17 @@ final class Positions {
 
   private void goOn(PartitionStay stay, long offset, long start) {
     TopicPartition partition = stay.partition();
-    LOG.warn(
-        "group {}: {} no longer has offset {}, and is read from {} on",
-        group,
-        partition,
-        offset,
-        start);
-    if (start >= offset) {
-      stay.log().onGap(offset);
-      partitions.seek(partition, start, stay.log()); // What handlers have is still to be done.
-    } else {
+    if (start < offset) {
+      LOG.warn(
+          "group {}: {} has no offset {}, and is read from {} on", group, partition, offset, start);
       begin(partition, start);
+      return;
     }
+    if (start > offset) {
+      events.tell(new ConsumerEvent.Missed(ConsumerShell.publicName(partition), offset, start));
+    }
+    stay.log().onGap(offset);
+    partitions.seek(partition, start, stay.log()); // What handlers have is still to be done.
   }
 
   /** The log has other records than those that were read, from {@code endOffset} on. */

@@ -11,17 +11,4 @@ interface Range {
 
   /** The topic whose partitions belong to the range also when they are added later. */
   Optional<String> growingTopic();
-
-  /** Known offsets of which none may be skipped. */
-  record Whole(OffsetRanges offsets) implements Range {
-    @Override
-    public Future<OffsetRanges> find(Cluster cluster, OffsetLookup lookup) {
-      return Future.succeededFuture(offsets);
-    }
-
-    @Override
-    public Optional<String> growingTopic() {
-      return Optional.empty();
-    }
-  }
 }

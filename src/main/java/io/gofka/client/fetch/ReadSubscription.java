@@ -1,6 +1,5 @@
 package io.gofka.client.fetch;
 
-import io.gofka.client.GofkaException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
@@ -9,7 +8,6 @@ import io.gofka.client.connection.UserContext;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
@@ -26,7 +24,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /**
- * Reads a range for one subscriber. Confined to the client's event loop, apart from {@link #begin}.
+ * Reads a range for one subscriber, and fails rather than skip a record: see {@link ReadLoss}.
+ * Confined to the client's event loop, apart from {@link #begin}.
  *
  * <p>At most two bulks of records are on their way to the subscriber. What it doesn't take yet
  * isn't decoded, and beyond the limits of the {@link Fetcher} isn't fetched.
@@ -280,21 +279,41 @@ final class ReadSubscription<T>
     handOver();
   }
 
-  /** They were deleted before they were read, because of the topic's retention. */
   @Override
   public void onOutOfRange(TopicPartition partition, long offset) {
-    if (range instanceof Range.Whole) {
-      fail(lost(partition, offset));
-      return;
-    }
-    LOG.warn("{} has no offset {}: reading goes on at the nearest", partition, offset);
-    goOn(partition, offset);
+    lookup
+        .find(List.of(partition), new Place.AtOffset(offset))
+        .onComplete(nearest -> onNearest(partition, offset, nearest.get(partition)), this::fail);
   }
 
+  private void onNearest(TopicPartition partition, long offset, long nearest) {
+    if (isOver) {
+      return;
+    }
+    if (nearest > offset) {
+      // Retention and deletions usually reach all partitions at once.
+      lookup
+          .earliest(List.copyOf(mixer.open()))
+          .otherwise(Map.of(partition, nearest))
+          .onSuccess(this::failAtDeleted);
+    } else if (nearest < offset) {
+      onTruncated(partition, offset, nearest);
+    } else {
+      fetcher.seek(partition, offset); // An old broker didn't know the leader epoch.
+    }
+  }
+
+  private void failAtDeleted(Map<TopicPartition, Long> logStartOffsets) {
+    if (!isOver) {
+      fail(ReadLoss.deleted(mixer.unreadBefore(logStartOffsets)));
+    }
+  }
+
+  /** A reader without an end has had the lost records, and also gets those that replace them. */
   @Override
   public void onTruncated(TopicPartition partition, long offset, long endOffset) {
-    if (range instanceof Range.Whole) {
-      fail(lost(partition, endOffset));
+    if (mixer.hasEnd(partition)) {
+      fail(ReadLoss.truncated(partition, endOffset));
       return;
     }
     LOG.warn(
@@ -302,38 +321,7 @@ final class ReadSubscription<T>
         partition,
         endOffset,
         offset);
-    goOn(partition, endOffset);
-  }
-
-  private static GofkaException lost(TopicPartition partition, long offset) {
-    return new GofkaException.Refused(
-        "Records of %s at offset %s were deleted while the topic was read"
-            .formatted(partition, offset),
-        ErrorCode.OFFSET_OUT_OF_RANGE.toString());
-  }
-
-  private void goOn(TopicPartition partition, long offset) {
-    List<TopicPartition> one = List.of(partition);
-    long end = mixer.end(partition);
-    Future<Long> reachable =
-        end == RecordMixer.NO_END
-            ? Future.succeededFuture(end)
-            : lookup.findEnd(one, new Place.AtOffset(end)).map(ends -> ends.get(partition));
-    reachable
-        .compose(
-            newEnd ->
-                lookup
-                    .find(one, new Place.AtOffset(offset))
-                    .onSuccess(
-                        starts -> {
-                          if (!isOver) {
-                            mixer.shorten(partition, newEnd);
-                            fetcher.seek(partition, starts.get(partition));
-                            mixer.onPosition(partition, starts.get(partition));
-                            handOver();
-                          }
-                        }))
-        .onFailure(this::fail);
+    fetcher.seek(partition, endOffset);
   }
 
   @Override

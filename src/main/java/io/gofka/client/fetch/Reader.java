@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Reads topics without a group. May be used from any thread. */
+/**
+ * Reads topics without a group. A read fails if records are deleted before it gets them. May be
+ * used from any thread.
+ */
 public final class Reader {
   private final Cluster cluster;
   private final FetchSettings settings;
@@ -76,14 +79,9 @@ public final class Reader {
     return read(new ReadRange(topic.name(), partition, from, to), topic.key(), topic.value());
   }
 
-  /** Reads offsets that are known already, with one connection to each leader. */
+  /** Reads exactly these offsets, with one connection to each leader. */
   public Multi<KafkaRecord<byte[], byte[]>> read(OffsetRanges ranges) {
     return read(ranges, Codec.bytes(), Codec.bytes());
-  }
-
-  /** The same, but fails if records are deleted or truncated before they are read. */
-  public Multi<KafkaRecord<byte[], byte[]>> readWhole(OffsetRanges ranges) {
-    return read(new Range.Whole(ranges), Codec.bytes(), Codec.bytes());
   }
 
   private <K, V> Multi<KafkaRecord<K, V>> read(Range range, Codec<K> key, Codec<V> value) {

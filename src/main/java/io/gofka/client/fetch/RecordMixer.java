@@ -79,13 +79,23 @@ final class RecordMixer {
     }
   }
 
-  /** The log has lost records: the range can't end later than the log does now. */
-  void shorten(TopicPartition partition, long end) {
-    ends.computeIfPresent(partition, (same, before) -> Math.min(before, end));
+  boolean hasEnd(TopicPartition partition) {
+    return ends.getOrDefault(partition, NO_END) != NO_END;
   }
 
-  long end(TopicPartition partition) {
-    return ends.getOrDefault(partition, NO_END);
+  /** The parts of the ranges that lie before these offsets, and haven't been taken. */
+  OffsetRanges unreadBefore(Map<TopicPartition, Long> offsets) {
+    var unread = new OffsetRanges(new HashMap<>(), new HashMap<>());
+    ends.forEach(
+        (partition, end) -> {
+          long from = source.position(partition);
+          long until = Math.min(end, offsets.getOrDefault(partition, from));
+          if (from < until) {
+            unread.starts().put(partition, from);
+            unread.ends().put(partition, until);
+          }
+        });
+    return unread;
   }
 
   /**

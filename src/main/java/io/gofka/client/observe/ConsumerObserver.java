@@ -12,6 +12,7 @@ public final class ConsumerObserver {
           Metric.CONSUMER_RETRIES,
           Metric.CONSUMER_DEAD_LETTERS,
           Metric.CONSUMER_SKIPPED,
+          Metric.CONSUMER_MISSED,
           Metric.CONSUMER_REBALANCES);
   private static final List<Metric> OF_TOPIC =
       List.of(Metric.CONSUMER_RECORDS, Metric.CONSUMER_BYTES);

@@ -22,6 +22,7 @@ public enum Metric {
   CONSUMER_RETRIES(Type.COUNTER, "Failures after which a record or batch is tried again"),
   CONSUMER_DEAD_LETTERS(Type.COUNTER, "Records that were given up as dead letters"),
   CONSUMER_SKIPPED(Type.COUNTER, "Records that were skipped or rejected"),
+  CONSUMER_MISSED(Type.COUNTER, "Offsets that were deleted before the group had read them"),
   CONSUMER_REBALANCES(Type.COUNTER, "Times that the consumer has got or given up partitions"),
   CONSUMER_LAG(Type.GAUGE, "Offsets from the first record that isn't done to the end"),
   STREAMS_PROCESSED(Type.COUNTER, "Records that tasks have processed"),

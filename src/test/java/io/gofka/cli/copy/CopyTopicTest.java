@@ -207,20 +207,6 @@ class CopyTopicTest {
   }
 
   @Test
-  void recordsThatAreDeletedBeforeTheyAreReadEndTheReading() {
-    fill("expiring", "");
-    var partition = new io.gofka.common.TopicPartition("expiring", 0);
-    var range = new OffsetRanges(Map.of(partition, 0L), Map.of(partition, 6L));
-    gofka(0, "records delete expiring --before 2 --yes");
-
-    try (Gofka kafka = Gofka.connect(HERE.address())) {
-      var all = ClientParts.of(kafka).reader().readWhole(range).collect().asList();
-      var failure = assertThrows(GofkaException.class, () -> all.await().atMost(Hang.LIMIT));
-      assertEquals(Optional.of("OFFSET_OUT_OF_RANGE"), failure.code());
-    }
-  }
-
-  @Test
   void topicWithTheCommandsNameIsStillDescribed() {
     gofka(0, "topics create other");
     assertTells(2, "topics copy other", "Name the source and the target");

@@ -110,11 +110,12 @@ class RecordMixerTest {
   }
 
   @Test
-  void logThatHasLostRecordsEndsItsRangeEarlier() {
-    RecordMixer mixer = new RecordMixer(logs, Map.of(A, 50L));
-    mixer.shorten(A, 7);
-    mixer.shorten(A, 9);
-    mixer.onPosition(A, 7);
-    assertTrue(mixer.isOver());
+  void unreadOffsetsLieBetweenThePositionAndTheEndOfTheRange() {
+    RecordMixer mixer = new RecordMixer(logs, Map.of(A, 50L, B, 50L));
+    logs.positions.putAll(Map.of(A, 3L, B, 20L));
+
+    assertEquals(
+        new OffsetRanges(Map.of(A, 3L), Map.of(A, 50L)),
+        mixer.unreadBefore(Map.of(A, 70L, B, 20L)));
   }
 }

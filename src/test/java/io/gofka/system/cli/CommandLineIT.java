@@ -46,6 +46,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands as people use them: in a shell, joined by pipes, stopped by a signal. */
 class CommandLineIT {
@@ -378,6 +380,29 @@ class CommandLineIT {
       assertTrue(refused.err().contains("@1735707600000"), refused.err());
     }
     assertEquals(3, shell.out("gofka consume --from @1735707600000 " + topic).lines().count());
+  }
+
+  /** The pipe holds the command back until the records are deleted. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--follow --from earliest", "--end --group overtaken"})
+  void recordsThatAreDeletedUnderASlowReaderAreNamed(String options) throws Exception {
+    String topic = topic("overtaken");
+    try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of())) {
+      for (int i = 0; i < 4_000; i++) {
+        producer.send(new ProducerRecord<>(topic, 0, null, "v".repeat(10_000)));
+      }
+    }
+
+    var result =
+        shell.run(
+            "gofka consume %1$s %2$s | { read -r; gofka records delete %1$s --before 3990 --yes >/dev/null; echo; cat; } | wc -l"
+                .formatted(topic, options));
+
+    long printed = Long.parseLong(result.out().strip());
+    boolean goesOn = options.contains("--group");
+    assertEquals(goesOn ? 0 : 1, result.exitCode(), result.all());
+    String named = "offsets %s to 3989 of %s-0".formatted(goesOn ? printed - 10 : printed, topic);
+    assertTrue(result.err().contains(named), result.all());
   }
 
   @Test

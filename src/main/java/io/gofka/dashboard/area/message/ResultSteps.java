@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * Goes through all records of a selection in steps, partition by partition, the oldest first. The
  * node keeps nothing between two steps: each answer says which offsets are left, and the next call
  * brings them back. The first step fixes the end, so records that arrive later are never included.
+ * A step fails if records of its ranges have been deleted.
  */
 final class ResultSteps {
   static final Field TOPIC = Field.required("topic", Field.Type.TEXT, "Name of the topic.");
@@ -199,7 +200,7 @@ final class ResultSteps {
       var records =
           Gofka.toFuture(
               reads
-                  .read(window, selection.decoder())
+                  .readWhole(window, selection.decoder())
                   .select()
                   .first(this::onRecord)
                   .collect()

@@ -6,6 +6,8 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.client.fetch.ReadLoss;
 import io.gofka.client.fetch.Reader;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TimeAsOffset;
@@ -25,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads some partitions of a topic with a caller's client, whatever the state of the others is. */
@@ -39,6 +42,9 @@ final class TopicReads {
 
   private static final Window NO_REST = new Window(-1, 0, 0);
 
+  /** How often a deletion may overtake the reading of one window. */
+  private static final int MAX_DELETIONS = 10;
+
   private final String topic;
   private final Reader all;
   private final Reader reader;
@@ -51,11 +57,30 @@ final class TopicReads {
     this.reader = uncommitted ? all : committed;
   }
 
-  /**
-   * Records that are ready to be decoded. At one whose schema is missing, reading stops, and begins
-   * there again when the registry has answered; so nothing waits in memory.
-   */
+  /** For a view: the records that the window still has, ready to be decoded. */
   Multi<KafkaRecord<byte[], byte[]>> read(Window window, RecordDecoder decoder) {
+    return decodable(window, decoder, this::read);
+  }
+
+  /** For a result that must be complete: fails if records of the window have been deleted. */
+  Multi<KafkaRecord<byte[], byte[]>> readWhole(Window window, RecordDecoder decoder) {
+    var partition = new TopicPartition(topic, window.partition());
+    return decodable(
+        window,
+        decoder,
+        rest ->
+            reader.read(
+                new OffsetRanges(Map.of(partition, rest.from()), Map.of(partition, rest.until()))));
+  }
+
+  /**
+   * At a record whose schema is missing, reading stops, and begins there again when the registry
+   * has answered; so nothing waits in memory.
+   */
+  private static Multi<KafkaRecord<byte[], byte[]>> decodable(
+      Window window,
+      RecordDecoder decoder,
+      Function<Window, Multi<KafkaRecord<byte[], byte[]>>> read) {
     var next = new AtomicReference<Uni<Window>>(Uni.createFrom().item(window));
     var fetchedOffset = new AtomicLong(-1);
     Predicate<KafkaRecord<byte[], byte[]>> isReady =
@@ -75,15 +100,24 @@ final class TopicReads {
         .uni(() -> next.getAndSet(Uni.createFrom().item(NO_REST)))
         .until(NO_REST::equals)
         .onItem()
-        .transformToMultiAndConcatenate(rest -> read(rest).select().first(isReady));
+        .transformToMultiAndConcatenate(rest -> read.apply(rest).select().first(isReady));
   }
 
+  /** The records that the window still has. */
   Multi<KafkaRecord<byte[], byte[]>> read(Window window) {
-    return reader.read(
-        TypedTopic.of(Topic.of(topic, Codec.bytes(), Codec.bytes())),
-        OptionalInt.of(window.partition()),
-        Place.of(Position.offset(window.from())),
-        Optional.of(Place.of(Position.offset(window.until()))));
+    var next = new AtomicLong(window.from());
+    return Multi.createFrom()
+        .deferred(
+            () ->
+                reader.read(
+                    TypedTopic.of(Topic.of(topic, Codec.bytes(), Codec.bytes())),
+                    OptionalInt.of(window.partition()),
+                    Place.of(Position.offset(next.get())),
+                    Optional.of(Place.of(Position.offset(window.until())))))
+        .invoke(record -> next.set(record.offset() + 1))
+        .onFailure(ReadLoss::isCauseOf)
+        .retry()
+        .atMost(MAX_DELETIONS);
   }
 
   /** The offset after the last record that can be read in each partition. */

@@ -138,6 +138,19 @@ class WholeResultTest {
   }
 
   @Test
+  void stepFailsIfRecordsOfItsRangesHaveBeenDeleted() {
+    node.done("admin", "POST", "/topics", "{'name':'brief','partitions':1}");
+    node.done("admin", "POST", "/topics/brief/records", "{'value':'{n}','times':10}");
+    node.done("admin", "DELETE", "/topics/brief/records", "");
+
+    for (String call : List.of("export?format=csv", "counts?by=value")) {
+      var refusal = node.as("admin", "GET", "/topics/brief/" + call + "&ranges=0:4-10", "");
+      assertEquals(409, refusal.statusCode(), refusal.body());
+      assertTrue(refusal.body().contains("offsets 4 to 9 of brief-0"), refusal.body());
+    }
+  }
+
+  @Test
   void exportHasTheColumnsOfTheRecordsThatMatch() {
     assertEquals(
         "\uFEFFoffset,value\r\n249,249\r\n250,250\r\n",

@@ -21,6 +21,7 @@ const CHARSETS = [
 
 /** The node's messages name the options of gofka produce. */
 const LABELS = {
+  'allow-old-records': 'Old records: send',
   charset: 'Charset',
   'column-names': 'Column names',
   'date-order': 'Date order',
@@ -76,6 +77,7 @@ export function fileFields(values, { detected = 'csv', subjects = {}, columns = 
       <summary>More options</summary>
       ${type === 'csv' ? csvFields() : nothing}
       ${two(select(LABELS.charset, 'charset', CHARSETS[0], CHARSETS.slice(1)), type === 'jsonl' ? nothing : select(LABELS['missing-value'], 'missingValue', 'an error', ['tombstone', 'empty']))}
+      ${type === 'jsonl' ? nothing : select('Old records', 'allowOldRecords', 'an error', ['send'])}
     </details>
   `;
 }
@@ -114,6 +116,7 @@ export function requestOf(values, type, subjects) {
     type,
     keyColumn: type !== 'records' && values.keyColumn,
     missingValue: type !== 'jsonl' && values.missingValue,
+    allowOldRecords: Boolean(values.allowOldRecords),
     ...format('key', 'keyFormat'),
     ...format('value', 'format'),
     ...(type === 'csv' && {

@@ -39,17 +39,25 @@ final class CopyRun {
     this.target = target;
   }
 
-  /** Returns the number of records. */
+  /**
+   * Returns the number of records.
+   *
+   * @param check comes before the target is created
+   * @param checkAtTarget comes afterwards
+   */
   long copy(
       WholeRange range,
       Predicate<KafkaRecord<byte[], byte[]>> isWanted,
-      Consumer<KafkaRecord<byte[], byte[]>> check)
+      Consumer<KafkaRecord<byte[], byte[]>> check,
+      Consumer<KafkaRecord<byte[], byte[]>> checkAtTarget)
       throws InterruptedException {
     Consumer<KafkaRecord<byte[], byte[]>> copyIfWanted =
         record -> {
           if (isWanted.test(record)) {
             check.accept(record);
-            sender().send(record);
+            CopySender ready = sender();
+            checkAtTarget.accept(record);
+            ready.send(record);
           }
         };
     try {

@@ -21,6 +21,7 @@ import io.gofka.client.TopicDescription;
 import io.gofka.client.value.Place;
 import io.gofka.common.Counts;
 import io.gofka.tools.admin.Tools;
+import io.gofka.tools.input.OldRecords;
 import io.gofka.tools.inspect.RecordFilter;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
@@ -131,6 +132,12 @@ public final class CopyTopic implements Callable<Integer> {
       description = "Also copy records whose schema id the other cluster's registry would misread.")
   private boolean uncheckedSchemas;
 
+  @Option(
+      names = OldRecords.OPTION,
+      description =
+          "Also copy records that are older than the target's retention.ms, although the source's is longer.")
+  private boolean allowsOldRecords;
+
   @Option(names = "--dry-run", description = "Only show what would happen.")
   private boolean dryRun;
 
@@ -224,7 +231,8 @@ public final class CopyTopic implements Callable<Integer> {
                 range,
                 StrictFilter.of(chosen, connection, registry, source)
                     .or(record -> keepsTombstones && record.value() == null),
-                check(source, target));
+                check(source, target),
+                retentionCheck(source, topic, target, plan));
     connection.print(
         "%s copied from %s to %s.".formatted(Counts.of(copied, "record"), topic.name(), shownName),
         result.put("copied", copied));
@@ -303,6 +311,15 @@ public final class CopyTopic implements Callable<Integer> {
       connection.warn(
           "The target has another number of partitions. The records of a key keep their order only if they lie in one partition of the source.");
     }
+  }
+
+  private Consumer<KafkaRecord<byte[], byte[]>> retentionCheck(
+      Gofka source, TopicDescription topic, Gofka target, CopyRun.Target plan) {
+    if (allowsOldRecords) {
+      return record -> {};
+    }
+    var ofSource = RetentionCheck.settings(connection, source, topic.name());
+    return new RetentionCheck(there, target, plan, ofSource)::check;
   }
 
   private Consumer<KafkaRecord<byte[], byte[]>> check(Gofka source, Gofka target) {

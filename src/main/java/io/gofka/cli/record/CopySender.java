@@ -9,7 +9,6 @@ import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
-import io.gofka.tools.admin.Tools;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,9 +28,7 @@ public final class CopySender {
     this.connection = connection;
     this.topic = Topic.of(topic, Codec.bytes(), Codec.bytes());
     this.keepsPartitions = keepsPartitions;
-    var old =
-        OldRecords.in(Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions());
-    this.run = new SendRun(kafka, this::onFailure, this::warn, old);
+    this.run = new SendRun(kafka, this::onFailure, this::warn);
   }
 
   /**

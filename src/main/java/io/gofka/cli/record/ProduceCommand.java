@@ -24,6 +24,7 @@ import io.gofka.tools.input.LineFormat;
 import io.gofka.tools.input.LineInput;
 import io.gofka.tools.input.LineReader;
 import io.gofka.tools.input.LineWarnings;
+import io.gofka.tools.input.OldRecords;
 import io.gofka.tools.input.RecordInput;
 import io.gofka.tools.input.RowOptions;
 import io.gofka.tools.input.TextLines;
@@ -149,6 +150,14 @@ public final class ProduceCommand implements Callable<Integer> {
       description = "Send nothing if a line of FILE is bad. Default with --csv and --jsonl.")
   private boolean checkFirst;
 
+  @Option(
+      names = OldRecords.OPTION,
+      description =
+          "Also send records that are older than the topic's retention.ms. Default: stop at the first.")
+  private boolean allowsOldRecords;
+
+  private boolean hasRefusedOldRecord;
+
   @Override
   public Integer call() {
     rows.check(connection, spec.commandLine().getParseResult());
@@ -188,6 +197,7 @@ public final class ProduceCommand implements Callable<Integer> {
         isStrict() || dryRun ? Optional.of(rules(tools, existing)) : Optional.empty();
     RowOptions options = options(tools, rules, why -> report.warn(records.place(), why));
     RecordInput.Step additions = all.additions(connection, existing);
+    OldRecords old = oldRecords(tools, rules);
     all.checkLeaders(connection, tools, existing);
     warnOfIdleOptions();
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
@@ -195,7 +205,7 @@ public final class ProduceCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(each + "; " + StandardStreams.endOfInput() + " ends.");
     }
     try {
-      open(in, options, additions, rules);
+      open(in, options, additions, rules, old);
       if (!dryRun && !(isStrict() && canReadTwice())) {
         return send(kafka, report);
       }
@@ -204,7 +214,7 @@ public final class ProduceCommand implements Callable<Integer> {
         return report.printCheck(check, dryRun);
       }
       try (InputStream again = Files.newInputStream(file)) {
-        open(again, options, additions, rules);
+        open(again, options, additions, rules, old);
         return send(kafka, report);
       }
     } catch (IOException unreadable) {
@@ -229,10 +239,27 @@ public final class ProduceCommand implements Callable<Integer> {
 
   private TopicRules rules(Tools tools, TopicDescription existing) {
     return new TopicRules(
-        TopicRules.settingsOf(tools, topic, connection.timeout()).await().indefinitely(),
+        settings(tools),
         existing.partitions().size(),
         MAX_REQUEST_BYTES,
         compression != Compression.NONE);
+  }
+
+  /** Those that are refused. Lines of text have no timestamps, so their topic isn't asked. */
+  private OldRecords oldRecords(Tools tools, Optional<TopicRules> rules) {
+    if (allowsOldRecords) {
+      return OldRecords.NONE;
+    }
+    if (rules.isPresent()) {
+      return rules.get().oldRecords();
+    }
+    return readsJson() || connection.option("--timestamp").isPresent()
+        ? OldRecords.sentTo(settings(tools))
+        : OldRecords.NONE;
+  }
+
+  private Map<String, String> settings(Tools tools) {
+    return TopicRules.settingsOf(tools, topic, connection.timeout()).await().indefinitely();
   }
 
   private RowOptions options(Tools tools, Optional<TopicRules> rules, Consumer<String> warnings) {
@@ -281,10 +308,29 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private void open(
-      InputStream in, RowOptions options, RecordInput.Step additions, Optional<TopicRules> rules)
+      InputStream in,
+      RowOptions options,
+      RecordInput.Step additions,
+      Optional<TopicRules> rules,
+      OldRecords old)
       throws IOException {
     RecordInput read = read(in, options).then(additions);
-    records = rules.map(known -> known.applyTo(read, Clock.SYSTEM, options)).orElse(read);
+    records =
+        rules
+            .map(known -> known.applyTo(read, Clock.SYSTEM, options))
+            .orElse(read)
+            .then(record -> unlessOld(record, old));
+  }
+
+  private NewRecord unlessOld(NewRecord record, OldRecords old) throws BadLineException {
+    if (!old.include(record, Clock.SYSTEM.timestampMs())) {
+      return record;
+    }
+    hasRefusedOldRecord = true;
+    var keeping =
+        ShellCommand.of("gofka configs set topic %s retention.ms=-1", topic)
+            .followedBy(connection.clusterOptions());
+    throw new BadLineException(old.refusal(topic, "run: " + keeping));
   }
 
   private RecordInput read(InputStream in, RowOptions options) throws IOException {
@@ -367,13 +413,7 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private int send(Gofka kafka, SendReport report) {
-    // In a strict run, the topic's rules warn of old records.
-    OldRecords old =
-        !isStrict() && (readsJson() || connection.option("--timestamp").isPresent())
-            ? OldRecords.in(
-                Tools.of(kafka), topic, connection.timeout(), connection.clusterOptions())
-            : OldRecords.NONE;
-    SendRun run = new SendRun(kafka, report, report::warn, old);
+    SendRun run = new SendRun(kafka, report, report::warn);
     try (CtrlC _ = new CtrlC(() -> report.print(run, true))) {
       sendAll(run);
       if (mustStop(run)) {
@@ -389,8 +429,9 @@ public final class ProduceCommand implements Callable<Integer> {
     }
   }
 
+  /** An old record is seldom alone, and the newer ones would be repeated by a second run. */
   private boolean mustStop(SendRun run) {
-    return run.isBroken() || (isStrict() && run.failed() > 0);
+    return run.isBroken() || hasRefusedOldRecord || (isStrict() && run.failed() > 0);
   }
 
   private void sendAll(SendRun run) throws IOException, InterruptedException {

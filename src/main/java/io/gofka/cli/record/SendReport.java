@@ -119,9 +119,6 @@ final class SendReport implements SendRun.Complaints {
       if (!printed) {
         printed = true;
         run.awaitAnswers(waitMs);
-        if (run.tooOld() > 1) {
-          warn("the input", Counts.of(run.tooOld(), "record") + " are older than the topic keeps");
-        }
         print(run, command.getOut());
       }
     } catch (InterruptedException stopped) {

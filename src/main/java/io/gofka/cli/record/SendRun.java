@@ -32,8 +32,6 @@ final class SendRun {
   private final Sender sender;
   private final BiConsumer<String, String> warnings;
   private final Complaints complaints;
-  private final OldRecords old;
-  private final AtomicLong tooOld = new AtomicLong();
   private final Semaphore room = new Semaphore(MAX_BYTES_UNDERWAY, true);
   private final AtomicLong open = new AtomicLong();
   private final AtomicLong sent = new AtomicLong();
@@ -43,9 +41,7 @@ final class SendRun {
   /**
    * @param warnings is told of a place and what has happened to its record, on any thread
    */
-  SendRun(
-      Sender sender, Complaints complaints, BiConsumer<String, String> warnings, OldRecords old) {
-    this.old = old;
+  SendRun(Sender sender, Complaints complaints, BiConsumer<String, String> warnings) {
     this.warnings = warnings;
     this.sender = sender;
     this.complaints = complaints;
@@ -64,9 +60,6 @@ final class SendRun {
               if (record instanceof RecordToSend<?, ?> given
                   && given.hasOtherTimestamp(done.timestamp())) {
                 warnings.accept(place, TIMESTAMP_REPLACED);
-              }
-              if (old.include(done.timestamp()) && tooOld.getAndIncrement() == 0) {
-                warnings.accept(place, old.warning());
               }
               sent.incrementAndGet();
               open.decrementAndGet();
@@ -114,11 +107,6 @@ final class SendRun {
 
   long sent() {
     return sent.get();
-  }
-
-  /** Sent records that are older than the topic keeps. */
-  long tooOld() {
-    return tooOld.get();
   }
 
   long failed() {

@@ -8,7 +8,8 @@
  * <p>Lines are UTF-8, unless a byte order mark or {@code --charset} says otherwise. Input that
  * looks like a mistake, such as formatted JSON, is refused or gets a warning; {@code --value-format
  * text} turns these guesses off. If a line can't be sent, the command reports its number and goes
- * on, except with {@code --csv}, {@code --jsonl} or {@code --check-first}.
+ * on, except with {@code --csv}, {@code --jsonl} or {@code --check-first}, and at a record that is
+ * older than the topic keeps.
  *
  * <p>{@code produce --json} also reads the JSON of {@code kcat -J} and {@code rpk topic consume},
  * objects over several lines, and arrays of objects. Unknown and repeated fields are refused. A

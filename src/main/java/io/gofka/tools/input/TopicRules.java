@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What the brokers would refuse in a topic, so that a row is named before anything is sent. */
@@ -27,7 +26,6 @@ public final class TopicRules {
   private final boolean compacted;
   private final long maxBeforeMs;
   private final long maxAfterMs;
-  private final long retentionMs;
 
   /**
    * @param settings of the topic; a missing setting refuses nothing
@@ -40,11 +38,17 @@ public final class TopicRules {
     this.partitions = partitions;
     maxBytes = compressed ? maxRequestBytes : Math.min(maxRequestBytes, limit("max.message.bytes"));
     compacted = settings.getOrDefault("cleanup.policy", "").contains("compact");
-    boolean keepsTimes = !"LogAppendTime".equals(settings.get("message.timestamp.type"));
+    boolean keepsTimes = keepsTimestamps(settings);
     maxBeforeMs = keepsTimes ? limit("message.timestamp.before.max.ms") : Long.MAX_VALUE;
     maxAfterMs = keepsTimes ? limit("message.timestamp.after.max.ms") : Long.MAX_VALUE;
-    retentionMs =
-        keepsTimes && TopicRisks.deletes(settings) ? limit("retention.ms") : Long.MAX_VALUE;
+  }
+
+  static boolean keepsTimestamps(Map<String, String> settings) {
+    return !"LogAppendTime".equals(settings.get("message.timestamp.type"));
+  }
+
+  public OldRecords oldRecords() {
+    return OldRecords.sentTo(settings);
   }
 
   private long limit(String name) {
@@ -84,7 +88,7 @@ public final class TopicRules {
     return input.then(
         record -> {
           doubts.forEach(options.warnings());
-          check(record, clock.timestampMs(), options.warnings());
+          check(record, clock.timestampMs());
           return record;
         });
   }
@@ -104,9 +108,7 @@ public final class TopicRules {
         .toList();
   }
 
-  private void check(NewRecord record, long timestampMs, Consumer<String> warnings)
-      throws BadLineException {
-
+  private void check(NewRecord record, long timestampMs) throws BadLineException {
     EncodedRecord encoded = RecordInput.encoded(record, timestampMs);
     long bytes = (long) RecordInput.bytes(encoded) + BATCH_OVERHEAD_BYTES;
     if (bytes > maxBytes) {
@@ -133,10 +135,6 @@ public final class TopicRules {
           "the time %s is beyond the topic's message.timestamp.%s.max.ms"
               .formatted(
                   Instant.ofEpochMilli(encoded.timestampMs()), ageMs > 0 ? "before" : "after"));
-    }
-    if (ageMs > retentionMs) {
-      warnings.accept(
-          "the record is older than the topic's retention.ms, so retention may delete it within minutes");
     }
   }
 }

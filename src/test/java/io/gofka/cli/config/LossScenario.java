@@ -183,17 +183,39 @@ public abstract class LossScenario {
     assertHas(lost, gofka("topics delete " + topic + " --dry-run").out);
   }
 
+  private String refusal(String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    assertEquals(1, calls.run(List.of(words(line))), calls.err::toString);
+    return calls.err.toString() + calls.out;
+  }
+
   @Test
-  void recordsThatAreOlderThanTheTopicKeepsGetAWarning() throws Exception {
+  void recordsThatAreOlderThanTheTopicKeepsAreSentOnlyOnRequest() throws Exception {
     long oldMs = System.currentTimeMillis() - Duration.ofDays(10).toMillis();
     String old = "{\"key\":\"k\",\"value\":\"v\",\"timestamp\":" + oldMs + "}\n";
     Path file = Files.writeString(files.resolve("old.json"), old + old + "{\"value\":\"new\"}\n");
-    gofka("topics create week --config retention.ms=7d");
-    gofka("topics create keys --config retention.ms=-1");
-    var warned = gofka("produce week --json " + file).err;
-    assertHas("older than the 7 days that week keeps", warned);
-    assertHas("gofka configs set topic week retention.ms=-1 --bootstrap ", warned);
-    assertHas("2 records are older", warned);
-    assertEquals("", gofka("produce keys --json " + file).err.toString());
+    Path table = Files.writeString(files.resolve("old.csv"), "key,value,timestamp\nk,v," + oldMs);
+    Path text = Files.writeString(files.resolve("old.txt"), "v\n");
+    gofka("topics create week");
+
+    String told = refusal("produce week --json " + file);
+    assertHas("Line 1: the record is older than the 7 days that week keeps", told);
+    assertHas("gofka configs set topic week retention.ms=-1 --bootstrap ", told);
+    assertHas("nothing after line 1 was sent", told);
+    assertHas("\"sent\":0", told);
+    for (String input :
+        List.of("--json --dry-run " + file, "--csv " + table, "--timestamp 2020-01-01 " + text)) {
+      assertHas("add --allow-old-records", refusal("produce week " + input));
+    }
+    assertHas("0 offsets", gofka("topics week").out);
+
+    assertHas("\"sent\":3", gofka("produce week --json --allow-old-records " + file).out);
+    for (String setting :
+        List.of(
+            "retention.ms=-1", "cleanup.policy=compact", "message.timestamp.type=LogAppendTime")) {
+      String topic = "with-" + setting.substring(0, setting.indexOf('.'));
+      gofka("topics create " + topic + " --config " + setting);
+      assertHas("1 record sent", gofka("produce " + topic + " --csv " + table).out);
+    }
   }
 }

@@ -1,15 +1,9 @@
 package io.gofka.cli.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
-import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
-import io.gofka.client.facade.ClientParts;
-import io.gofka.client.fetch.OffsetRanges;
-import io.gofka.support.Hang;
 import io.gofka.support.InCi;
 import io.gofka.support.TestNode;
 import java.time.Duration;
@@ -17,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -204,6 +197,26 @@ class CopyTopicTest {
     String told = gofka(1, "topics copy keyless table -c cleanup.policy=compact");
 
     assertTrue(told.matches("(?s)Record keyless-0@0: .*The copy is incomplete.*"), told);
+  }
+
+  @Test
+  void targetThatWouldDeleteWhatTheSourceKeepsGetsItOnlyOnRequest() {
+    fill("archive", "");
+    String elsewhere = " --no-settings --target-bootstrap " + THERE.address();
+
+    assertTells(1, "topics copy archive brief" + elsewhere, "add --config retention.ms=-1");
+    assertTells(1, "topics copy archive brief --append" + elsewhere, "older than the 1 hour");
+    assertEquals(List.of(), contents(THERE, "brief"));
+    assertTells(0, "topics copy archive brief --append --allow-old-records" + elsewhere, "12 rec");
+  }
+
+  @Test
+  void recordsThatArePastTheSourcesRetentionTooAreCopied() {
+    fill("due", " -c retention.ms=1d");
+
+    String told = gofka(0, "topics copy due also-due");
+
+    assertTrue(told.matches("(?s)Warning: .*as at the source.*12 records copied.*"), told);
   }
 
   @Test

@@ -30,8 +30,7 @@ class SendRunTest {
       new SendRun(
           new Later(),
           (line, cause) -> complaints.add(line + " " + cause.getMessage()),
-          (line, why) -> warned.add(line),
-          OldRecords.NONE);
+          (line, why) -> warned.add(line));
 
   /** Answers when the test wants it. */
   private final class Later implements Sender {

@@ -56,6 +56,19 @@ class SendRefusalsTest {
   }
 
   @Test
+  void rowThatRetentionWouldDeleteAtOnceIsSentOnlyOnRequest() {
+    node.done("admin", "POST", "/topics", "{'name':'week','partitions':1}");
+    String file = "{'type':'csv','text':'key,value,time\\nk,v,2020-01-01T00:00Z'";
+
+    var refusal = node.as("admin", "POST", "/topics/week/file", file + "}");
+
+    assertEquals(400, refusal.statusCode());
+    assertTrue(refusal.body().contains("older than the 7 days that week keeps"), refusal.body());
+    var sent = node.done("admin", "POST", "/topics/week/file", file + ",'allowOldRecords':true}");
+    assertEquals(1, sent.getInteger("records"));
+  }
+
+  @Test
   void refusedRowBetweenWrittenRowsIsNamed() {
     assertRefused(
         "some",

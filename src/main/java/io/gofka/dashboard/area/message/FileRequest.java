@@ -4,17 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Topic;
+import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.tools.input.BadLineException;
 import io.gofka.tools.input.CellDates;
 import io.gofka.tools.input.CsvHeader;
 import io.gofka.tools.input.CsvOptions;
 import io.gofka.tools.input.JsonLines.MissingValue;
 import io.gofka.tools.input.JsonValues;
 import io.gofka.tools.input.LineSchemas;
+import io.gofka.tools.input.OldRecords;
+import io.gofka.tools.input.RecordInput;
 import io.gofka.tools.input.RowOptions;
 import io.gofka.tools.input.TextPiece;
+import io.gofka.tools.input.TopicRules;
 import io.gofka.tools.inspect.DataFormat;
 import java.io.IOException;
 import java.util.List;
@@ -68,6 +73,10 @@ record FileRequest(Arguments asked) {
               Field.Type.TEXT,
               "What an exported record without a value is: tombstone or empty."),
           Field.optional(
+              "allowOldRecords",
+              Field.Type.TRUTH,
+              "Whether a row may be older than the topic's retention.ms."),
+          Field.optional(
               "format",
               Field.Type.TEXT,
               "Of the values: schema, text, json, hex, base64, or a number such as int64."),
@@ -83,6 +92,18 @@ record FileRequest(Arguments asked) {
         asked.optionalText("missingValue").map(FileRequest::missingValue),
         schemas,
         warnings);
+  }
+
+  /** Refuses a row that retention would delete at once, unless the request allows it. */
+  RecordInput.Step retentionCheck(TopicRules rules) {
+    OldRecords old = asked.truth("allowOldRecords", false) ? OldRecords.NONE : rules.oldRecords();
+    return record -> {
+      if (old.include(record, Clock.SYSTEM.timestampMs())) {
+        throw new BadLineException(
+            old.refusal(asked.text("topic"), "raise the topic's retention.ms"));
+      }
+      return record;
+    };
   }
 
   TextPiece piece(RowOptions options) throws IOException {

@@ -53,6 +53,7 @@ record ReadPiece(
     RecordInput collecting =
         rules
             .applyTo(piece, Clock.SYSTEM, options)
+            .then(request.retentionCheck(rules))
             .then(
                 record -> {
                   records.add(new Placed(piece.place(), record));

@@ -66,9 +66,11 @@ public interface Codec<T> {
    * <p>A field for whole numbers takes {@code 12}, {@code 12.0} and {@code 1e3}. A fraction such as
    * {@code 12.99}, or a number outside the field's range, is {@link GofkaException.BadData}.
    *
-   * <p>A field that is missing or {@code null} in the JSON is read as {@code null}, 0 or {@code
-   * false}. To refuse such JSON, give the field a type such as {@code Long}, and throw in the
-   * constructor if the field is {@code null}.
+   * <p>A field of a primitive type that is missing or {@code null} in the JSON is {@link
+   * GofkaException.BadData}, too. Give an optional field a type such as {@code Long}, which is read
+   * as {@code null}. A missing primitive is accepted if the class has a default for it other than 0
+   * or {@code false}, leaves it out by {@code @JsonInclude(NON_DEFAULT)}, or is read by a builder.
+   * The state and the internal topics of Streams read it as 0 or {@code false}.
    *
    * @throws IllegalStateException when Jackson isn't on the class path; tells what to add
    */
@@ -78,7 +80,8 @@ public interface Codec<T> {
 
   /**
    * JSON as your mapper reads and writes it. A mapper reads {@code 12.99} into a {@code long} as
-   * 12, unless you disable its {@code ACCEPT_FLOAT_AS_INT}.
+   * 12, unless you disable its {@code ACCEPT_FLOAT_AS_INT}, and may read a missing {@code long} as
+   * 0.
    *
    * @param mapper an {@code ObjectMapper} of Jackson 2 or 3; the other one needn't be there
    */

@@ -103,7 +103,7 @@ final class LibraryRules {
 
   /** Only those who use one of these codecs load it. */
   private static final String CODECS_OF_LIBRARIES =
-      ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Json|Jackson3)NumberCheck|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
+      ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Json|Jackson3)(Number|Primitive)Check|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
 
   private static final String OF_MICROMETER =
       "io\\.gofka\\.client\\.(MicrometerMetrics|observe\\.MicrometerMeters)(\\$.*)?";

@@ -9,6 +9,7 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** JSON by Jackson 3. Loaded only for a user's mapper, or where Jackson 2 is missing. */
 final class Jackson3Codec<T> implements Codec<T> {
@@ -17,6 +18,9 @@ final class Jackson3Codec<T> implements Codec<T> {
     static final ObjectMapper MAPPER =
         JsonMapper.builderWithJackson2Defaults()
             .addModules(MapperBuilder.findModules().stream().filter(Codecs::isNoOptimizer).toList())
+            .addModule(
+                new SimpleModule("primitives")
+                    .setDeserializerModifier(new Jackson3PrimitiveCheck()))
             .addModule(Jackson3NumberCheck.module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

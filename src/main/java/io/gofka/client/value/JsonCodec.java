@@ -21,6 +21,9 @@ final class JsonCodec<T> implements Codec<T> {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .addModules(modules())
+          // The modifier that is added first goes around the others.
+          .addModule(
+              new SimpleModule("primitives").setDeserializerModifier(new JsonPrimitiveCheck()))
           .addModule(
               new SimpleModule("whole-numbers").setDeserializerModifier(new JsonNumberCheck()))
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -5,6 +5,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.Codecs;
+import io.gofka.client.value.MissingPrimitives;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,7 +80,7 @@ public final class Datum<T> {
 
   /** A value of a repartition topic, decoded at once. {@code null} for {@code null}. */
   public static <T> Datum<T> received(byte[] bytes, Codec<T> codec, List<Header> headers) {
-    return received(bytes, codec, headers, "the record's value");
+    return MissingPrimitives.asZero(() -> received(bytes, codec, headers, "the record's value"));
   }
 
   private static <T> Datum<T> received(
@@ -126,14 +127,17 @@ public final class Datum<T> {
     return other == codec ? bytes() : encode(value(), other, isKey);
   }
 
-  /** Decodes a value that the application has stored. */
+  /** Decodes a value that the application has stored, maybe before its class got new fields. */
   public static <T> T decode(byte[] bytes, Codec<T> codec) {
     return decode(bytes, codec, false);
   }
 
   private static <T> T decode(byte[] bytes, Codec<T> codec, boolean isKey) {
     try {
-      return decodeRequired(bytes, codec, isKey ? "a key of the state" : "a value of the state");
+      String what = isKey ? "a key of the state" : "a value of the state";
+      return isPlain(codec)
+          ? decodeRequired(bytes, codec, what)
+          : MissingPrimitives.asZero(() -> decodeRequired(bytes, codec, what));
     } catch (GofkaException.BadData bad) {
       throw undecodableState(bad);
     }
@@ -142,7 +146,8 @@ public final class Datum<T> {
   /** Decodes a stored value that may be a tombstone. */
   public static <T> Optional<T> decodeOptional(byte[] bytes, Codec<T> codec) {
     try {
-      return Optional.ofNullable(decodeOrNull(bytes, codec, () -> "a value of the state"));
+      return Optional.ofNullable(
+          MissingPrimitives.asZero(() -> decodeOrNull(bytes, codec, () -> "a value of the state")));
     } catch (GofkaException.BadData bad) {
       throw undecodableState(bad);
     }

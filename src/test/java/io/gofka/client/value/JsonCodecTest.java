@@ -64,7 +64,7 @@ class JsonCodecTest {
     Codec<Visit> visits = new Jackson3Codec<>(Visit.class);
     assertArrayEquals(Codec.json(Visit.class).encode(VISIT), visits.encode(VISIT));
     assertEquals(VISIT, visits.decode(visits.encode(VISIT)));
-    byte[] otherVersion = "{\"id\":\"o-1\",\"new\":{}}".getBytes(StandardCharsets.UTF_8);
+    byte[] otherVersion = "{\"cents\":5,\"new\":{}}".getBytes(StandardCharsets.UTF_8);
     assertEquals(
         ORDERS.decode(otherVersion), new Jackson3Codec<>(Order.class).decode(otherVersion));
   }
@@ -76,7 +76,7 @@ class JsonCodecTest {
 
   @Test
   void whatIsNoJsonOfThisTypeIsRefused() {
-    for (String wrong : List.of("", "{", "[]", "{\"cents\":\"much\"}", "{\"id\":\"o-1\"} more")) {
+    for (String wrong : List.of("", "{", "[]", "{\"cents\":\"much\"}", "{\"cents\":5} more")) {
       assertThrows(UncheckedIOException.class, () -> decode(wrong), wrong);
     }
   }
@@ -92,9 +92,10 @@ class JsonCodecTest {
     try (var loader = new OnlyOwnClasses(tests)) {
       Class<?> order = loader.loadClass(Order.class.getName());
       Codec<?> codec = Codec.json(order);
-      Object decoded = codec.decode("{\"id\":\"o-1\"}".getBytes(StandardCharsets.UTF_8));
+      Object decoded =
+          codec.decode("{\"id\":\"o-1\",\"cents\":5}".getBytes(StandardCharsets.UTF_8));
       assertEquals(order, decoded.getClass());
-      assertEquals("Order[id=o-1, cents=0]", decoded.toString());
+      assertEquals("Order[id=o-1, cents=5]", decoded.toString());
     }
   }
 

@@ -37,6 +37,8 @@ class JsonNumbersTest {
     }
   }
 
+  record Gift(Long cents) {}
+
   record Tip(OptionalLong cents) {}
 
   record Mixed(long cents, double rate, BigDecimal price, Object any) {}
@@ -146,9 +148,9 @@ class JsonNumbersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void missingFieldIsNullOrZeroUnlessTheConstructorRefusesIt(int jackson) {
+  void missingFieldIsNullUnlessTheConstructorRefusesIt(int jackson) {
     for (String json : List.of("{}", "{\"cents\":null}")) {
-      assertEquals(new Order(null, 0), read(jackson, Order.class, json));
+      assertEquals(new Gift(null), read(jackson, Gift.class, json));
       refusal(jackson, CheckedOrder.class, json);
     }
   }

@@ -16,7 +16,7 @@ const MARGINS = 42;
 
 const levels = { running: 'ok', standby: 'info', restoring: 'warn', paused: 'warn', stuck: 'bad', unassigned: 'bad' };
 
-/** A quiet input is no trouble: its time follows a clock at a distance. */
+/** A quiet input is no trouble: its time goes on with the next record. */
 const holderLevels = { unassigned: 'bad', stuck: 'bad', paused: 'warn', restoring: 'warn', lag: 'warn' };
 
 export class StreamsApp {

@@ -37,7 +37,7 @@ export function dropped(rows) {
       <p class="quiet small">
         Counted since the first start or the last reset.
         ${rows.some(one => one.enoughGrace) ? 'With that grace on each stream before the operator, no record would have been late.' : nothing}
-        ${rows.some(one => one.skipped) ? 'Records are skipped for lack of a key or a value, or by the failure policy.' : nothing}
+        ${rows.some(one => one.skipped) ? 'Records are skipped for lack of a value, or by the failure policy.' : nothing}
       </p>
     </div>
   </section>`;

@@ -75,19 +75,7 @@ public interface Streams {
    */
   <K, V> GlobalTable<K, V> globalTable(Topic<K, V> topic);
 
-  /**
-   * Makes a {@code null} key a failure where a key is needed, so that the {@linkplain #onFailure
-   * failure policy} applies, and can send the record to the dead-letter topic. Default: such a
-   * record is {@linkplain StreamsStatus.Task#skipped() skipped}.
-   *
-   * <p>A key is needed from the function of {@code keyBy}, in an inner join with a table, and by
-   * each operator with state, also by the table of a topic. The failure is a {@link
-   * io.gofka.client.GofkaException.BadData}. As any failure, it undoes what the record has done in
-   * other branches, and without a policy its task waits. To drop records on purpose, {@code filter}
-   * them.
-   *
-   * <p>Global tables, and rows for which {@code aggregateBy} finds no group, are not affected.
-   */
+  /** Has no effect: a missing key is always a {@linkplain #onFailure failure}. */
   default Streams requireKeys() {
     throw OwnTypes.refuse("Streams", "Streams.named");
   }
@@ -95,6 +83,10 @@ public interface Streams {
   /**
    * What to do with a record for which a function or a codec fails. Default: it is tried again
    * until it succeeds, and its task waits.
+   *
+   * <p>A {@code null} key fails too, as {@link io.gofka.client.GofkaException.BadData}, where a key
+   * is needed: from the function of {@code keyBy} or {@code aggregateBy}, in an inner join with a
+   * table, and in each operator with state, also in the table of a topic.
    *
    * <p>When the policy gives up a change of a table, the effect depends on what has failed:
    *
@@ -124,40 +116,34 @@ public interface Streams {
    * wall clock, at this distance. Older records that come afterwards are late, also those of an
    * {@linkplain #waitForWriters application that writes the topic}.
    *
-   * <p>Without this setting, a partition is quiet after 150 seconds. It then follows the timestamps
-   * of its topic, 150 seconds later, which also suits history and delayed input. To close the last
-   * windows of history at once, see {@link RunningStreams#completeUntil}.
+   * <p>Without this setting, time stands while a whole topic is quiet, so no pause makes a record
+   * late, and the last window waits for a record. To close the last windows once, see {@link
+   * RunningStreams#completeUntil}.
    *
    * <p>For a program that doesn't call this method, the system property {@code
    * gofka.streams.idle.after} or else the environment variable {@code GOFKA_STREAMS_IDLE_AFTER} can
    * set a duration such as {@code 10s}. {@link TestDriver} ignores both.
    *
-   * <p>In detail, these rules then apply to the topics that lead to a window, a join of streams,
-   * {@code sorted}, {@code process} or an output:
+   * <p>Without any of these, the following rules apply to the topics that lead to a window, a join
+   * of streams, {@code sorted}, {@code process} or an output:
    *
    * <ol>
-   *   <li>Each topic has a clock: its highest timestamp, plus the time since that timestamp was
-   *       committed. The clock stands still while the application, its group coordinator or an
-   *       input's leader is down.
-   *   <li>A quiet partition's time is what that clock showed 150 seconds ago, and at least 150
-   *       seconds behind the wall clock. It passes the topic's highest timestamp only when the
-   *       whole topic is processed and quiet.
-   *   <li>If a whole topic is quiet or empty, its time is at most ten minutes behind the time that
-   *       rule 2 gives the most advanced topic.
+   *   <li>A partition is quiet after 150 seconds without a record. Its time is then the highest
+   *       timestamp that its topic had 150 seconds ago, and at least 150 seconds behind the wall
+   *       clock. It never follows another topic.
+   *   <li>These seconds count only while the instance runs, and reaches its group coordinator and
+   *       the leaders of the inputs. They begin again at its start.
    * </ol>
    *
-   * <p>Instances read each other's timestamps from the committed offsets, once a second. Quiet
-   * partitions commit their time every 30 seconds, and continue from there after a restart or a
-   * move.
+   * <p>So the only producer of a topic can pause for any time, and the only producer of a partition
+   * for two minutes, its default {@code delivery.timeout.ms}. If another producer writes to the
+   * partition meanwhile, only {@code grace} helps.
    *
-   * <p>An idle application writes to its repartition topics when a window can close, and otherwise
-   * every 30 seconds to 10 minutes. After ten minutes without a record, timers after a {@code
-   * keyBy} may fire up to 30 seconds late.
-   *
-   * <p>With the default, a partition's only producer can pause for two minutes, its default {@code
-   * delivery.timeout.ms}, and its records aren't late. If another producer writes to the partition
-   * meanwhile, only {@code grace} helps. Time doesn't go on before the application has read its
-   * first record.
+   * <p>Instances read each other's timestamps from the committed offsets, once a second. An idle
+   * application writes to its repartition topics when a window can close, and otherwise every 30
+   * seconds to 10 minutes. After ten minutes without a record, timers after a {@code keyBy} may
+   * fire up to 30 seconds late. Time doesn't go on before the application has read its first
+   * record.
    */
   Streams idleAfter(Duration duration);
 
@@ -171,7 +157,8 @@ public interface Streams {
 
   /**
    * How long windows and timers wait for an application that writes an input and is down. Default:
-   * an hour. They wait without limit for a writer that runs and is behind.
+   * without limit, as they always do for a writer that runs and is behind. Results that the writer
+   * brings after this duration can be late.
    *
    * <p>The time of an input never passes the time of the applications that write it with {@code
    * to}. So a chain of applications computes what one application would. In detail:

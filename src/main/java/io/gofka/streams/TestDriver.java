@@ -23,7 +23,8 @@ import java.util.List;
  * application neither reads nor writes.
  *
  * <p>{@link Streams#idleAfter} is 10 seconds here unless the application sets it, so that {@link
- * #advance} closes windows by the wall clock.
+ * #advance} closes windows by the wall clock. An instance without that setting closes them only by
+ * later records.
  */
 public interface TestDriver extends Queries {
   /** With three partitions in each topic. */

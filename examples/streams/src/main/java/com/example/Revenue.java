@@ -37,7 +37,7 @@ public final class Revenue {
 
   static Streams describe() {
     Streams app = Streams.named("revenue").onFailure(FailurePolicy.deadLetter("orders.dead"));
-    // For a quick result. Leave it out in production: by default, producers may pause for longer.
+    // For a quick result. Leave it out in production: by default, a later order closes the day.
     app.idleAfter(ofSeconds(10));
     GlobalTable<String, String> countries = app.globalTable(CUSTOMERS);
     app.stream(ORDERS, Order::at)

@@ -62,7 +62,7 @@ final class StreamsReport {
       out.println(
           "The tasks have skipped "
               + Counts.of(skipped, "record")
-              + ", for lack of a key or a value, or by the failure policy.");
+              + ", for lack of a value, or by the failure policy.");
     }
     if (app.deadLetters() > 0) {
       out.println("The tasks have written " + Counts.of(app.deadLetters(), "dead letter") + ".");

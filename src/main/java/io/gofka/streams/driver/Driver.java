@@ -249,7 +249,6 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
     switch (effect) {
       case TaskEffect.Call call -> calls.add(task, call);
       case TaskEffect.Warning warning -> warnOnce(warning.subject(), warning.text());
-      case TaskEffect.KeyMissing missing -> warnOnce(missing.operator(), missing.text());
       case TaskEffect.SampleNeeded _ -> {
         updateKeySample();
         task.onSampleUpdated();

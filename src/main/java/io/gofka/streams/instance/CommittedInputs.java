@@ -5,7 +5,7 @@ import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Task;
-import io.gofka.streams.task.TopicClocks;
+import io.gofka.streams.task.TopicTimes;
 import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
 import java.util.HashMap;
@@ -18,13 +18,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What follows from committed offsets: whether the application has had records, the clocks of its
+ * What follows from committed offsets: whether the application has had records, the times of its
  * input topics, and how much of the repartition topics can be deleted.
  */
 final class CommittedInputs {
   private static final long ASK_EVERY_MS = 1_000;
 
-  /** Where only the readers of an output need the clocks. A longer gap would count as an outage. */
+  /** Where only the readers of an output need the times. A longer gap would count as an outage. */
   private static final long ASK_UNTIMED_EVERY_MS = 4_000;
 
   /** Once in so many times. */
@@ -41,9 +41,9 @@ final class CommittedInputs {
   private final long askEveryMs;
   private final Set<String> repartitions;
   private final Map<TopicPartition, Long> deletable = new TreeMap<>();
-  private final boolean usesClocks;
-  private final TopicClocks clocks;
-  private TopicClocks.Snapshot snapshot = TopicClocks.Snapshot.NONE;
+  private final boolean followsTopics;
+  private final TopicTimes times = new TopicTimes();
+  private TopicTimes.Snapshot snapshot = TopicTimes.Snapshot.NONE;
   private long endsDueAtMs = Long.MIN_VALUE;
   private boolean hasRecords;
   private final Map<TopicPartition, Long> timedOffsets = new HashMap<>();
@@ -58,10 +58,7 @@ final class CommittedInputs {
     this.timed = new TreeSet<>(topology.timedInputs());
     this.withTime = new TreeSet<>(topology.inputsWithTime());
     this.askEveryMs = timed.isEmpty() ? ASK_UNTIMED_EVERY_MS : ASK_EVERY_MS;
-    this.clocks =
-        new TopicClocks(
-            withTime.stream().filter(topic -> !timed.contains(topic)).collect(Collectors.toSet()));
-    this.usesClocks = topology.time().idleAfterMs().isEmpty();
+    this.followsTopics = topology.time().idleAfterMs().isEmpty();
     this.repartitions =
         topology.sources().stream()
             .filter(Source::isInternal)
@@ -84,7 +81,7 @@ final class CommittedInputs {
     return timedOffsets.isEmpty() ? Times.FOREVER_MS : lastRecordMs;
   }
 
-  TopicClocks.Snapshot clocks() {
+  TopicTimes.Snapshot topicTimes() {
     return snapshot;
   }
 
@@ -107,26 +104,26 @@ final class CommittedInputs {
 
   private void askForOffsets() {
     boolean awaitsRecords = timed.isEmpty() ? timedOffsets.isEmpty() : !hasRecords;
-    if (!withTime.isEmpty() && (usesClocks || awaitsRecords || !repartitions.isEmpty())) {
+    if (!withTime.isEmpty() && (followsTopics || awaitsRecords || !repartitions.isEmpty())) {
       scope.ask(() -> access.recentOffsets(topics.partitionsOf(withTime)), this::onOffsets);
     }
   }
 
   /**
-   * While the coordinator or the leader of an input is away, no answer comes and the clocks stand.
+   * While the coordinator or the leader of an input is away, no answer comes and the times stand,
+   * since producers may be cut off, too. The ends are asked for only to reach the leaders.
    */
   private void onOffsets(Map<TopicPartition, InputOffset> offsets) {
     onCommitted(offsets);
-    snapshot = clocks.onOffsets(offsets, scope.now());
-    if (usesClocks && scope.now().nowMs() >= endsDueAtMs) {
-      scope.ask(() -> access.ends(topics.partitionsOf(withTime)), this::onEnds);
+    snapshot = times.onOffsets(offsets, scope.now());
+    if (followsTopics && scope.now().nowMs() >= endsDueAtMs) {
+      scope.ask(() -> access.ends(topics.partitionsOf(withTime)), _ -> onLeadersAnswered());
     } else {
       scope.later(askEveryMs, this::askForOffsets);
     }
   }
 
-  private void onEnds(Map<TopicPartition, ClusterAccess.LogEnds> ends) {
-    ends.forEach((partition, log) -> clocks.onHighWatermark(partition, log.highWatermark()));
+  private void onLeadersAnswered() {
     endsDueAtMs = scope.now().nowMs() + askEveryMs * ASK_FOR_ENDS_EVERY;
     scope.later(askEveryMs, this::askForOffsets);
   }

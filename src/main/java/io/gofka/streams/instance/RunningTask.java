@@ -13,7 +13,7 @@ import io.gofka.streams.task.Task;
 import io.gofka.streams.task.TaskEffect;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.task.TimeWait;
-import io.gofka.streams.task.TopicClocks;
+import io.gofka.streams.task.TopicTimes;
 import io.gofka.streams.topology.TaskId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -240,8 +240,8 @@ final class RunningTask implements LocalState {
       knowsOfRecords = true;
       tell(Task::onApplicationHasRecords);
     }
-    TopicClocks.Snapshot clocks = parts.committed().clocks();
-    events.add(0, each -> each.onClocks(clocks));
+    TopicTimes.Snapshot topicTimes = parts.committed().topicTimes();
+    events.add(0, each -> each.onTopicTimes(topicTimes));
     InputBounds bounds = parts.time().bounds();
     events.add(0, each -> each.onBounds(bounds));
     long lastRecordMs = parts.committed().lastRecordMs();
@@ -322,8 +322,6 @@ final class RunningTask implements LocalState {
         case TaskEffect.Call call -> calls.add(call);
         case TaskEffect.Warning warning ->
             parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
-        case TaskEffect.KeyMissing missing ->
-            parts.warnings().warn(missing.operator(), missing.text(), Optional.empty());
         case TaskEffect.TopicNeeded(String topic) ->
             scope.when(parts.topics().known(topic), _ -> wake());
         case TaskEffect.SampleNeeded _ -> scope.when(parts.keys().update(), _ -> onSampleUpdated());

@@ -4,7 +4,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.status.TimeReader;
 import io.gofka.streams.task.Fetched;
-import io.gofka.streams.task.TopicClocks;
+import io.gofka.streams.task.TopicTimes;
 import io.gofka.streams.topology.InternalTopics;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,7 @@ final class StatusFeed implements Readers.Reader {
 
   /** Whether an application that was cut off together with this instance has had time to return. */
   boolean isSteady() {
-    return isCurrent() && scope.now().nowMs() - currentSinceMs >= TopicClocks.QUIET_MS;
+    return isCurrent() && scope.now().nowMs() - currentSinceMs >= TopicTimes.QUIET_MS;
   }
 
   @Override

@@ -5,9 +5,10 @@ import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.operator.Times;
 import io.gofka.streams.status.OutputTimes;
 import io.gofka.streams.task.TimeWait;
-import io.gofka.streams.task.TopicClocks;
+import io.gofka.streams.task.TopicTimes;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class WriterStatus implements StatusFeed.Listener {
   private boolean hasWarned;
 
   /**
-   * @param waitMs how long the writer may be down
+   * @param waitMs how long the writer may be down, or {@link Times#FOREVER_MS}
    * @param warn is told once that the topic may not be read
    */
   WriterStatus(
@@ -110,7 +111,7 @@ final class WriterStatus implements StatusFeed.Listener {
       if (!hasWarned) {
         hasWarned = true;
         warn.accept(
-            "Windows and timers wait for %s, which writes an input, but its topic %s can't be read. Their results are exact, but can come over an hour later. Allow Read on the topic %2$s"
+            "Windows and timers wait for %s, which writes an input, but its topic %s can't be read. Their results are exact, but wait for its next records. Allow Read on the topic %2$s"
                 .formatted(application, feed.partition.topic()));
       }
     }
@@ -130,7 +131,7 @@ final class WriterStatus implements StatusFeed.Listener {
    * has results, so it isn't given up yet.
    */
   long trailedAtMs(long heardAtMs) {
-    return access == Access.FORBIDDEN ? heardAtMs + waitMs + TopicClocks.QUIET_MS : Long.MAX_VALUE;
+    return access == Access.FORBIDDEN ? heardAtMs + waitMs + TopicTimes.QUIET_MS : Long.MAX_VALUE;
   }
 
   /** When windows stop waiting for the writer of this topic. */
@@ -140,7 +141,7 @@ final class WriterStatus implements StatusFeed.Listener {
     }
     long lastMs =
         publishes(topic) ? Math.max(heardAtMs, feed.read().ranAtMs() + waitMs) : heardAtMs;
-    return lastMs + TopicClocks.QUIET_MS;
+    return lastMs + TopicTimes.QUIET_MS;
   }
 
   private boolean publishes(String topic) {
@@ -151,19 +152,23 @@ final class WriterStatus implements StatusFeed.Listener {
   String outlook(String topic, long heardAtMs) {
     long ranAtMs = feed.read().ranAtMs();
     if (access == Access.FORBIDDEN) {
-      return "Allow Read on the topic %s for prompt results. Until then, the wait ends with its next records, or from %s on"
-          .formatted(feed.partition.topic(), TimeWait.toSecond(trailedAtMs(heardAtMs)));
+      return "Allow Read on the topic %s for prompt results. Until then, the wait ends with its next records%s"
+          .formatted(feed.partition.topic(), limit(", or at ", trailedAtMs(heardAtMs)));
     } else if (!publishes(topic)) {
       return "%s no longer publishes its time. The wait ends at %s"
           .formatted(application, TimeWait.toSecond(goneAtMs(topic, heardAtMs)));
     } else if (feed.isCurrent() && scope.now().timestampMs() - ranAtMs > DOWN_AFTER_MS) {
-      return "%s has not run since %s. The wait ends when it goes on, or at %s"
+      return "%s has not run since %s. The wait ends when it goes on%s. If it is gone for good, set GOFKA_STREAMS_IGNORE_WRITERS=%1$s"
           .formatted(
               application,
               TimeWait.toSecond(ranAtMs),
-              TimeWait.toSecond(goneAtMs(topic, heardAtMs)));
+              limit(", or at ", goneAtMs(topic, heardAtMs)));
     }
     return "The wait ends when %s goes on; see: %s. If only its wall-clock timers write there, set app.ignoreWriter(…) or GOFKA_STREAMS_IGNORE_WRITERS=%1$s"
         .formatted(application, ShellCommand.of("gofka streams %s", application));
+  }
+
+  private String limit(String words, long atMs) {
+    return waitMs == Times.FOREVER_MS ? "" : words + TimeWait.toSecond(atMs);
   }
 }

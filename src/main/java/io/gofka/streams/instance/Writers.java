@@ -11,7 +11,7 @@ import io.gofka.streams.task.InputBounds;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.OutputTime;
 import io.gofka.streams.task.TimeHeader;
-import io.gofka.streams.task.TopicClocks;
+import io.gofka.streams.task.TopicTimes;
 import io.gofka.streams.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,7 +183,7 @@ final class Writers {
           writer.isNoted
               && own.isCurrent()
               && !own.read().notes(writer.topic).containsKey(writer.application);
-      if (isDeleted && scope.now().timestampMs() - writer.heardAtMs >= TopicClocks.QUIET_MS) {
+      if (isDeleted && scope.now().timestampMs() - writer.heardAtMs >= TopicTimes.QUIET_MS) {
         remove(writer);
       } else {
         writer.hasNews |= isDeleted; // Another instance has given it up just as it returned.

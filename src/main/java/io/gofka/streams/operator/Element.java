@@ -1,5 +1,6 @@
 package io.gofka.streams.operator;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.value.RecordToSend;
@@ -32,6 +33,25 @@ public record Element<K, V>(Datum<K> key, V value, long timestampMs, List<Header
     NewRecord record = topic.record(ofKey, ofValue);
     return RecordToSend.of(headers.isEmpty() ? record : record.headers(headers))
         .encode(timestampMs);
+  }
+
+  /** For an operator that can do nothing with a record without a key. */
+  public void requireKey() {
+    if (key == null) {
+      throw new GofkaException.BadData(
+          "the record has no key. Give it one, as with keyBy, or leave such records out by app.onFailure(…)",
+          null);
+    }
+  }
+
+  /** Returns a key that a function of the user has computed, unless it is {@code null}. */
+  public static <N> Datum<N> requireComputed(Datum<N> key) {
+    if (key == null) {
+      throw new GofkaException.BadData(
+          "the function has returned null for the key. Return a key, or filter such values out before",
+          null);
+    }
+    return key;
   }
 
   public K keyValue() {

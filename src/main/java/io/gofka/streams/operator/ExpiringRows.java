@@ -54,9 +54,7 @@ public final class ExpiringRows<K, V, R> implements Operator<K, V> {
 
   @Override
   public void onRecord(Element<K, V> record) {
-    if (!context.hasKey(record)) {
-      return;
-    }
+    record.requireKey();
     long latestMs = record.timestampMs();
     TimedKey old = timerOf(context, table, record.key());
     if (old != null) {

@@ -61,9 +61,6 @@ public interface OperatorContext {
 
   void countLate(Element<?, ?> record);
 
-  /** Counts a row as skipped for lack of a group. The operator's first such row is logged. */
-  void countWithoutGroup();
-
   /** For what an operator keeps outside its state: runs if the current step is undone. */
   void onUndo(Runnable action);
 
@@ -89,12 +86,6 @@ public interface OperatorContext {
 
   /** The timestamp of the wall clock. */
   long wallClockMs();
-
-  /**
-   * Whether a record has a key. A record without a key is counted as skipped, or fails if the
-   * application requires keys.
-   */
-  boolean hasKey(Element<?, ?> record);
 
   /** Hands a record to {@code mapAsync}; its result comes to this operator's output. */
   <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function);

@@ -56,9 +56,8 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
 
   @Override
   public void onRecord(Element<K, V> record) {
-    if (context.hasKey(record)) {
-      new OneCall(record).run(call -> processor.onRecord(record.value(), call));
-    }
+    record.requireKey();
+    new OneCall(record).run(call -> processor.onRecord(record.value(), call));
   }
 
   /** A timer is due as soon as time has reached it. */

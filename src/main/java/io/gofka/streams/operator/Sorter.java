@@ -15,9 +15,7 @@ public record Sorter<K, V>(
     implements Operator<K, V> {
   @Override
   public void onRecord(Element<K, V> record) {
-    if (!context.hasKey(record)) {
-      return;
-    }
+    record.requireKey();
     if (record.timestampMs() < context.timeMs()) {
       context.countLate(record);
       context.emit(record);

@@ -63,9 +63,7 @@ public final class StreamJoin<K, V, T, R> implements Operator.WithSecond<K, V, T
 
   private <X, Y> void join(
       Element<K, X> record, Side<X> own, Side<Y> other, BiFunction<X, Y, R> function) {
-    if (!context.hasKey(record)) {
-      return;
-    }
+    record.requireKey();
     long timestampMs = record.timestampMs();
     if (timestampMs < context.timeMs()) {
       context.countLate(record);

@@ -15,9 +15,8 @@ public final class Tables {
       OperatorContext context, TableView<K, V, V> table) {
     var rows = new StoredTable<>(context, table, 0);
     return record -> {
-      if (context.hasKey(record)) {
-        rows.row(record.key()).store(record.value().after(), record);
-      }
+      record.requireKey();
+      rows.row(record.key()).store(record.value().after(), record);
     };
   }
 
@@ -37,10 +36,9 @@ public final class Tables {
       OperatorContext context, TableView<K, A, A> table, Aggregator<V, A> aggregator) {
     var rows = new StoredTable<>(context, table, 0);
     return record -> {
-      if (context.hasKey(record)) {
-        var row = rows.row(record.key());
-        row.set(aggregator.plus(row.value(), record.value()), record);
-      }
+      record.requireKey();
+      var row = rows.row(record.key());
+      row.set(aggregator.plus(row.value(), record.value()), record);
     };
   }
 
@@ -86,8 +84,8 @@ public final class Tables {
       Update<V> update = record.value();
       Datum<G> from = groupOf.apply(update.before());
       Datum<G> to = groupOf.apply(update.after());
-      if (to == null && update.after() != null) {
-        context.countWithoutGroup();
+      if (update.after() != null) {
+        Element.requireComputed(to);
       }
       if (to != null && context.givesUp()) {
         // A bad row must fail here, where the policy can still keep it out of the table.

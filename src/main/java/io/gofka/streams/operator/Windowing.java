@@ -31,7 +31,8 @@ public abstract class Windowing<K, V, A> implements Operator<K, V> {
 
   @Override
   public final void onRecord(Element<K, V> record) {
-    if (context.hasKey(record) && !add(record.key().bytes(windows.keyCodec()), record)) {
+    record.requireKey();
+    if (!add(record.key().bytes(windows.keyCodec()), record)) {
       context.countLate(record);
       context.emit(LATE, record);
     }

@@ -50,7 +50,7 @@ final class Input<K, V> {
 
   private long seenAtMs;
 
-  /** By its records and clocks alone. This time is committed. */
+  /** By its records and its silence alone. This time is committed. */
   private long timeMs;
 
   private boolean byClock;
@@ -126,7 +126,7 @@ final class Input<K, V> {
   }
 
   /**
-   * @param mayIdle whether it follows a clock also if it has had no record itself
+   * @param mayIdle whether its silence counts also if it has had no record itself
    */
   void onFetched(Fetched answer, boolean mayIdle) {
     for (StoredRecord record : answer.records()) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param offset the next one to read
  * @param timeMs the time of the input there, or {@link Times#NONE}
- * @param byClock that time comes from the topic's clock or the wall clock, and not from a record
+ * @param byClock that time comes from other partitions or the wall clock, and not from a record
  * @param waiting of a repartition topic: names what the task has read, and keeps in its state for a
  *     join. A release that doesn't know that state stops at the metadata.
  */

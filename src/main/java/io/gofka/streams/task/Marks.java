@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Decides which partitions of a repartition topic learn the time of one task with its next batch. A
- * time that only follows a clock is sent promptly when it can make a result due, and seldom
+ * time that comes from no record is sent promptly when it can make a result due, and seldom
  * otherwise. A time that only the readers of an output need goes to all partitions at once, and
  * less often.
  */
@@ -35,6 +35,10 @@ final class Marks {
   private final BitSet written = new BitSet();
   private long sentToAllMs = Times.NONE;
   private long sentToAllAtMs;
+
+  /** When {@link #sentToAllMs} was first sent. */
+  private long risenAtMs;
+
   private boolean sentByClock;
   private long sentCompleteMs = Times.NONE;
 
@@ -65,6 +69,9 @@ final class Marks {
   }
 
   private long pauseMs(long timeMs, boolean byClock) {
+    if (!isTimed && timeMs <= sentToAllMs) {
+      return Math.clamp(sentToAllAtMs - risenAtMs, REPEAT_MS, LONGEST_PAUSE_MS);
+    }
     // Readers learn promptly that the time follows a clock, to say when their windows close.
     if (!byClock || !sentByClock || !task.setup.hasPauses()) {
       return timeMs > sentToAllMs ? toAllMs : REPEAT_MS;
@@ -94,6 +101,7 @@ final class Marks {
     }
     written.clear();
     if (toAll) {
+      risenAtMs = timeMs > sentToAllMs ? nowMs : risenAtMs;
       sentToAllMs = timeMs;
       sentToAllAtMs = nowMs;
       sentByClock = byClock;

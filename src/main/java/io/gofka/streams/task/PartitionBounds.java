@@ -131,7 +131,7 @@ final class PartitionBounds {
 
   /** As much of a time as the writers allow. */
   long cap(long timeMs) {
-    long trailingMs = Times.minus(timeMs, settings.writerWaitMs() + TopicClocks.QUIET_MS);
+    long trailingMs = Times.minus(timeMs, settings.writerWaitMs() + TopicTimes.QUIET_MS);
     return Math.min(Math.min(timeMs, floorMs), Math.max(trailedFloorMs, trailingMs));
   }
 

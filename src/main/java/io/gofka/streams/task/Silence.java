@@ -1,7 +1,7 @@
 package io.gofka.streams.task;
 
-import static io.gofka.streams.task.TopicClocks.MAX_GAP_MS;
-import static io.gofka.streams.task.TopicClocks.QUIET_MS;
+import static io.gofka.streams.task.TopicTimes.MAX_GAP_MS;
+import static io.gofka.streams.task.TopicTimes.QUIET_MS;
 
 import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * How long an input partition has been at its end without a record, and the time that follows from
- * that: by {@link TopicClocks}, or with {@code idleAfter} by the wall clock.
+ * that: by {@link TopicTimes}, or with {@code idleAfter} by the wall clock.
  */
 final class Silence {
   /** A shorter silence is not worth an explanation. */
@@ -48,7 +48,7 @@ final class Silence {
   }
 
   /**
-   * Producers may have been cut off, too. A topic's clock stands meanwhile; the wall clock doesn't.
+   * Producers may have been cut off, too. A topic's time stands meanwhile; the wall clock doesn't.
    */
   void onFetchFailed() {
     lastAsked = null;
@@ -78,9 +78,13 @@ final class Silence {
     if (followsWallClock) {
       return latestMs;
     }
-    // Records may have come since an answer that is much older than the clocks.
-    boolean isStale = task.clocks.atMs() - asked.nowMs() > MAX_GAP_MS;
-    return isStale ? Times.NONE : Math.min(latestMs, task.clocks.timeMs(partition.topic()));
+    // Records may have come since an answer that is much older than the topic's time.
+    boolean isStale = task.topicTimes.atMs() - asked.nowMs() > MAX_GAP_MS;
+    return isStale ? Times.NONE : Math.min(latestMs, topicTime().delayedMs());
+  }
+
+  private TopicTimes.OfTopic topicTime() {
+    return task.topicTimes.of(partition.topic());
   }
 
   /** Whether the time alone is worth a commit. */
@@ -99,26 +103,34 @@ final class Silence {
     } else if (!hasBegun) {
       return Optional.of(TimeWait.forFirstRecord(partition));
     }
-    long leftMs =
-        Math.max(quietAfterMs - silentMs, followsWallClock ? 0 : task.clocks.startsInMs());
-    if (leftMs > 0) {
-      return quietAfterMs - leftMs < NOTICED_MS
-          ? Optional.empty()
-          : Optional.of(TimeWait.forProducer(partition, lastAsked.timestampMs() + leftMs));
+    if (silentMs < Math.min(NOTICED_MS, quietAfterMs)) {
+      return Optional.empty();
+    }
+    TopicTimes.OfTopic topic = topicTime();
+    if (!followsWallClock && topic.standsForMs() >= NOTICED_MS) {
+      return Optional.of(TimeWait.forRecord(partition, timeMs < topic.highestMs()));
+    }
+    if (silentMs < quietAfterMs) {
+      long untilMs = lastAsked.timestampMs() + quietAfterMs - silentMs;
+      return Optional.of(TimeWait.forProducer(partition, untilMs));
     }
     return Optional.of(
-        TimeWait.forClock(
+        TimeWait.forQuiet(
             partition,
-            followsWallClock ? "the wall clock" : "the clock of its topic",
+            followed(task.setup) + (followsWallClock ? "" : " after " + Times.text(QUIET_MS)),
             timeMs == Times.NONE ? 0 : lastAsked.timestampMs() - timeMs));
   }
 
-  /** For a record that is late because time went on without records. */
+  private static String followed(TaskSetup setup) {
+    return setup.idleAfterMs().isPresent() ? "the wall clock" : "the topic's other partitions";
+  }
+
+  /** For a record that is late because the time of a quiet partition went on. */
   static String remedy(TaskSetup setup) {
     boolean isSet = setup.idleAfterMs().isPresent();
     return "Time has followed %s, because no records came for %s. To load history, or for producers that pause, %s app.idleAfter(…); time goes back only after: %s"
         .formatted(
-            isSet ? "the wall clock" : "the topic's clock",
+            followed(setup),
             Times.text(setup.idleAfterMs().orElse(QUIET_MS)),
             isSet ? "raise" : "raise the grace or set a longer",
             ShellCommand.of("gofka streams reset %s", setup.layout().topology().name()));

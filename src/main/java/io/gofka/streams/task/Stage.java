@@ -1,6 +1,5 @@
 package io.gofka.streams.task;
 
-import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -91,11 +90,10 @@ final class Stage implements OperatorContext {
   /** What it would pass on by {@link #lookAhead}. */
   private long aheadMs;
 
-  /** Its time comes from a clock, and not from a record. */
+  /** Its time comes from a quiet partition, and not from a record. */
   private boolean byClock;
 
   private boolean hasCheckedKeyCodecs;
-  private boolean hasWarnedOfMissingKey;
   private long records;
 
   /** Takes the place of the next stages and of the step during {@link #resultsFor}. */
@@ -500,7 +498,7 @@ final class Stage implements OperatorContext {
         .orElse(this);
   }
 
-  /** Adds when the next entry is due, if there is an entry and time follows a clock. */
+  /** Adds when the next entry is due, if there is an entry and time follows the wall clock. */
   Optional<TimeWait> withDeadline(TimeWait wait) {
     long asOfMs = Math.max(slowestSource().risenAtMs, task.now().timestampMs() - Marks.REPEAT_MS);
     return Optional.ofNullable(byClock && timeMs != Times.NONE ? firstDue(Times.FOREVER_MS) : null)
@@ -525,36 +523,6 @@ final class Stage implements OperatorContext {
   /** What its wall-clock timers do, if its operator can set any. */
   Optional<Operator.Expiry> wallClockExpiry() {
     return operator.wallClockExpiry();
-  }
-
-  @Override
-  public boolean hasKey(Element<?, ?> record) {
-    if (record.key() != null) {
-      return true;
-    }
-    if (task.layout().topology().requiresKeys()) {
-      throw new GofkaException.BadData("the key is null, and app.requireKeys() is set", null);
-    }
-    skipWithoutKey(
-        "to make them dead letters, set app.requireKeys() and app.onFailure(FailurePolicy.deadLetter(…)); ");
-    return false;
-  }
-
-  @Override
-  public void countWithoutGroup() {
-    skipWithoutKey("");
-  }
-
-  private void skipWithoutKey(String otherRemedy) {
-    countSkipped();
-    if (!hasWarnedOfMissingKey) {
-      hasWarnedOfMissingKey = true;
-      task.effects.add(
-          new TaskEffect.KeyMissing(
-              node,
-              "Task %s: %s has a null key at %s, and skips the record. The status counts further such records. To keep them, give them a key; %sto drop them without this warning, filter them out first"
-                  .formatted(task.id, node, StepRunner.place(task.step), otherRemedy)));
-    }
   }
 
   void countSkipped() {

@@ -200,8 +200,8 @@ public final class Task {
   }
 
   /** Quiet partitions take their time from it with the next answer to a fetch. */
-  public void onClocks(TopicClocks.Snapshot clocks) {
-    task.clocks = clocks;
+  public void onTopicTimes(TopicTimes.Snapshot times) {
+    task.topicTimes = times;
   }
 
   /**

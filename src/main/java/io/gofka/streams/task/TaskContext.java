@@ -55,7 +55,7 @@ final class TaskContext {
   /** See {@link Task#onLastRecord}. */
   long lastRecordMs = Times.FOREVER_MS;
 
-  TopicClocks.Snapshot clocks = TopicClocks.Snapshot.NONE;
+  TopicTimes.Snapshot topicTimes = TopicTimes.Snapshot.NONE;
 
   /** The step that runs, and the stage in which it is, or has failed. */
   Step step;

@@ -20,9 +20,6 @@ public sealed interface TaskEffect {
     GIVEN_UP
   }
 
-  /** A line for the log about the first record that an operator skips for lack of a key. */
-  record KeyMissing(Node operator, String text) implements TaskEffect {}
-
   /** {@code send} has named a topic whose shape isn't known. The task waits until it is. */
   record TopicNeeded(String topic) implements TaskEffect {}
 

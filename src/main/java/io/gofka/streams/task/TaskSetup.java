@@ -33,9 +33,7 @@ public record TaskSetup(
         || (hasPauses && layout.topology().outputs().follow(node));
   }
 
-  /**
-   * Empty where quiet partitions follow {@link TopicClocks}, which the test driver doesn't have.
-   */
+  /** Empty where quiet partitions follow {@link TopicTimes}, which the test driver doesn't have. */
   OptionalLong idleAfterMs() {
     OptionalLong chosen = layout.topology().time().idleAfterMs();
     return hasPauses ? chosen : OptionalLong.of(chosen.orElse(DRIVER_IDLE_AFTER_MS));

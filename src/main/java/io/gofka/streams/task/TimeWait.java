@@ -11,11 +11,12 @@ import java.util.List;
 public record TimeWait(Reason reason, String text) {
   public enum Reason {
     FIRST_RECORD,
+    RECORD,
     PRODUCER,
-    CLOCK,
+    QUIET,
     SENDER,
     WRITER,
-    /** Time follows a clock, so it is known when the next window or timer is due. */
+    /** Time follows the wall clock, so it is known when the next window or timer is due. */
     DEADLINE,
     PAUSE
   }
@@ -29,17 +30,31 @@ public record TimeWait(Reason reason, String text) {
         Reason.FIRST_RECORD, input + " has no time until the application gets its first record");
   }
 
+  /**
+   * @param isBehind the input has yet to follow the other partitions of its topic
+   */
+  static TimeWait forRecord(TopicPartition input, boolean isBehind) {
+    return new TimeWait(
+        Reason.RECORD,
+        "no partition of %s gets a newer record, so time stands, and the last window waits for a record"
+                .formatted(input.topic())
+            + (isBehind
+                ? ". Earlier windows wait until %s follows the other partitions, which takes %s seconds"
+                    .formatted(input, TopicTimes.QUIET_MS / 1_000)
+                : ""));
+  }
+
   static TimeWait forProducer(TopicPartition input, long untilMs) {
     return new TimeWait(
         Reason.PRODUCER,
-        "%s gets no records. Its time stands until a record comes or until %s, in case a producer is delayed; app.idleAfter(…) sets this wait"
+        "%s gets no records. Its time stands until a record comes or until %s, in case a producer is delayed"
             .formatted(input, toSecond(untilMs)));
   }
 
-  static TimeWait forClock(TopicPartition input, String clock, long behindMs) {
+  static TimeWait forQuiet(TopicPartition input, String followed, long behindMs) {
     return new TimeWait(
-        Reason.CLOCK,
-        "%s is quiet, and its time follows %s".formatted(input, clock)
+        Reason.QUIET,
+        "%s is quiet, and its time follows %s".formatted(input, followed)
             + (behindMs > 0
                 ? ". Windows close about %s seconds after their end and grace"
                     .formatted(behindMs / 1_000)
@@ -88,6 +103,13 @@ public record TimeWait(Reason reason, String text) {
                 condition,
                 writersFirst,
                 ShellCommand.of("gofka streams complete %s --until TIME", application)));
+  }
+
+  /** For an application without {@code idleAfter}. */
+  TimeWait withIdleAfter() {
+    return reason == Reason.FIRST_RECORD
+        ? this
+        : new TimeWait(reason, text + ". To go on by the wall clock, set app.idleAfter(…)");
   }
 
   TimeWait withDeadline(Node node, long timestampMs) {

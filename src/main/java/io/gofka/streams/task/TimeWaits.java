@@ -34,7 +34,8 @@ final class TimeWaits {
           inputs.stream()
               .min(Comparator.comparingLong(Input::shownTimeMs))
               .flatMap(Input::timeWait)
-              .map(wait -> wait.reason() == TimeWait.Reason.WRITER ? wait : withDeadline(wait))
+              .map(
+                  wait -> setup.idleAfterMs().isEmpty() ? wait.withIdleAfter() : withDeadline(wait))
               .map(this::withRemedy);
     }
     return found;
@@ -55,6 +56,9 @@ final class TimeWaits {
   }
 
   private TimeWait withDeadline(TimeWait wait) {
+    if (wait.reason() == TimeWait.Reason.WRITER) {
+      return wait;
+    }
     return timed.stream()
         .flatMap(stage -> stage.withDeadline(wait).stream())
         .findFirst()

@@ -328,26 +328,22 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
         "keyBy",
         name,
         keys,
-        (context, record) -> {
-          Element<N, V> rekeyed =
-              record.with(Datum.<N>key(key.apply(record.value()), keys), record.value());
-          return context.hasKey(rekeyed) ? rekeyed : null;
-        });
+        record ->
+            record.with(
+                Element.requireComputed(Datum.<N>key(key.apply(record.value()), keys)),
+                record.value()));
   }
 
   @Override
   public KeyedStream<K, V> repartition(String name) {
-    return repartitioned("repartition", name, keyCodec, (context, record) -> record);
+    return repartitioned("repartition", name, keyCodec, record -> record);
   }
 
-  /**
-   * @param rekey returns {@code null} for a record that is left out
-   */
   private <N> KeyedStream<N, V> repartitioned(
       String method,
       String name,
       Codec<N> newKeyCodec,
-      BiFunction<OperatorContext, Element<K, V>, Element<N, V>> rekey) {
+      Function<Element<K, V>, Element<N, V>> rekey) {
     Codec<V> values = codecFor(method + " " + name);
     app.claim(name, NameKind.REPARTITIONING);
     app.noteCodecs(name, newKeyCodec, values);
@@ -359,12 +355,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
             List.of(output),
             context ->
                 (Operator<K, V>)
-                    record -> {
-                      Element<N, V> moved = rekey.apply(context, record);
-                      if (moved != null) {
-                        Repartitioning.value(context, topic.topic(), moved);
-                      }
-                    });
+                    record -> Repartitioning.value(context, topic.topic(), rekey.apply(record)));
     return new DescribedStream<>(app, node.output(0), newKeyCodec, codec, hasGrace);
   }
 
@@ -416,11 +407,12 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
                 context ->
                     (Operator<K, V>)
                         record -> {
-                          if (joiner.type() != Joiner.Type.INNER || context.hasKey(record)) {
-                            context.emitIfAny(
-                                record,
-                                joiner.apply(record.value(), rows.view().rowFor(context, record)));
+                          if (joiner.type() == Joiner.Type.INNER) {
+                            record.requireKey();
                           }
+                          context.emitIfAny(
+                              record,
+                              joiner.apply(record.value(), rows.view().rowFor(context, record)));
                         })));
   }
 

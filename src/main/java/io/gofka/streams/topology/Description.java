@@ -56,7 +56,6 @@ public final class Description implements Streams {
   private final Map<String, TopicUses> uses = new LinkedHashMap<>();
   private final Set<String> inputNames = new HashSet<>();
   private final Set<String> trustedTopics = new HashSet<>();
-  private boolean requiresKeys;
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
   private TimeSettings time = TimeSettings.DEFAULT;
   private Topology finished;
@@ -183,7 +182,6 @@ public final class Description implements Streams {
   @Override
   public Streams requireKeys() {
     requireOpen();
-    requiresKeys = true;
     return this;
   }
 
@@ -313,7 +311,6 @@ public final class Description implements Streams {
         List.copyOf(globalTables.values()),
         Map.copyOf(partitions),
         policy,
-        requiresKeys,
         Set.copyOf(trustedTopics),
         time);
   }

@@ -11,9 +11,11 @@ import java.util.Set;
 /**
  * What an application has set about time.
  *
- * @param idleAfterMs if present, quiet partitions follow the wall clock and not their topic's clock
+ * @param idleAfterMs if present, quiet partitions follow the wall clock and not the other
+ *     partitions
  * @param maxAheadMs how far a timestamp may be ahead of the wall clock
- * @param writerWaitMs how long windows wait for an application that writes an input and is down
+ * @param writerWaitMs how long windows wait for an application that writes an input and is down;
+ *     {@link Times#FOREVER_MS} for no limit
  * @param ignoredWriters the applications that no window waits for
  * @param writesHeader whether the application tells its time to the readers of its outputs
  */
@@ -24,7 +26,7 @@ public record TimeSettings(
     Set<String> ignoredWriters,
     boolean writesHeader) {
   static final TimeSettings DEFAULT =
-      new TimeSettings(OptionalLong.empty(), 3_600_000, 3_600_000, Set.of(), true);
+      new TimeSettings(OptionalLong.empty(), 3_600_000, Times.FOREVER_MS, Set.of(), true);
 
   private static final String IDLE_AFTER_PROPERTY = "gofka.streams.idle.after";
   private static final String IDLE_AFTER_VARIABLE = "GOFKA_STREAMS_IDLE_AFTER";

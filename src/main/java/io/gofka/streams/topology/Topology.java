@@ -24,7 +24,6 @@ public final class Topology {
   private final List<TypedTopic<?, ?>> globalTables;
   private final Map<String, Integer> wantedPartitions;
   private final HandlerPolicy policy;
-  private final boolean requiresKeys;
   private final Set<String> trustedTopics;
   private final TimeSettings time;
   private final List<Subtopology> subtopologies;
@@ -45,7 +44,6 @@ public final class Topology {
       List<TypedTopic<?, ?>> globalTables,
       Map<String, Integer> wantedPartitions,
       HandlerPolicy policy,
-      boolean requiresKeys,
       Set<String> trustedTopics,
       TimeSettings time) {
     this.name = name;
@@ -54,7 +52,6 @@ public final class Topology {
     this.globalTables = globalTables;
     this.wantedPartitions = wantedPartitions;
     this.policy = policy;
-    this.requiresKeys = requiresKeys;
     this.trustedTopics = trustedTopics;
     this.time = time;
     DisjointSets<Node> connected = new DisjointSets<>(nodes);
@@ -155,11 +152,6 @@ public final class Topology {
     return policy;
   }
 
-  /** See {@link io.gofka.streams.Streams#requireKeys}. */
-  public boolean requiresKeys() {
-    return requiresKeys;
-  }
-
   /** See {@link io.gofka.streams.Streams#trustPartitioning}. */
   boolean isTrusted(Source<?, ?> source) {
     return trustedTopics.contains(source.topicName());
@@ -181,15 +173,7 @@ public final class Topology {
     return changed.equals(time) && trusted.equals(trustedTopics)
         ? this
         : new Topology(
-            name,
-            nodes,
-            names,
-            globalTables,
-            wantedPartitions,
-            policy,
-            requiresKeys,
-            trusted,
-            changed);
+            name, nodes, names, globalTables, wantedPartitions, policy, trusted, changed);
   }
 
   private static List<String> namesIn(Variables variables, String property, String variable) {

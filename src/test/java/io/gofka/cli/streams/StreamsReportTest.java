@@ -84,7 +84,7 @@ class StreamsReportTest {
         shop                 0      4    -  1,003  stopped
         shop: no instance runs, 4 tasks
         An instance stopped 4 s ago: map fails:\\u000abad order
-        The tasks have skipped 3 records, for lack of a key or a value, or by the failure policy.
+        The tasks have skipped 3 records, for lack of a value, or by the failure policy.
         The tasks have written 2 dead letters.
 
         OPERATOR                         RECORDS   LATE

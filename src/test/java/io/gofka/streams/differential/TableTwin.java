@@ -75,11 +75,12 @@ record TableTwin(
         "aggregateBy",
         List.of(),
         (app, rows) ->
-            rows.aggregateBy(
-                id,
-                Values::keyOrNull,
-                TEXT,
-                Aggregate.reversible(TEXT, () -> "0", Values::plus, Values::minus)),
+            rows.filter(row -> Values.keyOrNull(row) != null)
+                .aggregateBy(
+                    id,
+                    Values::keyOrNull,
+                    TEXT,
+                    Aggregate.reversible(TEXT, () -> "0", Values::plus, Values::minus)),
         (builder, rows) ->
             rows.groupBy((key, row) -> KeyValue.pair(Values.keyOrNull(row), row))
                 .aggregate(

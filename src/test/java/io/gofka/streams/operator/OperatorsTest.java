@@ -93,21 +93,6 @@ class OperatorsTest {
   }
 
   @Test
-  void recordWithoutAKeyMatchesNothingAndIsSkippedWhereStateIsKept() {
-    in.leftJoin(app.table(OTHER), (value, row) -> value + row).to(OUT);
-    in.aggregate("a", CONCAT).to(OUT);
-    in.aggregate("b", Windows.tumbling(ofMillis(1)), CONCAT).updates().map(Window::value).to(OUT);
-    in.sorted("c").to(OUT);
-    in.join("d", in, Within.of(ZERO), String::concat).to(OUT);
-    in.<String, String>process("e", TEXT, (value, key) -> key.emit(value)).to(OUT);
-    in.keyBy("f", value -> null, TEXT).to(OUT);
-    send(OTHER, "null=row@1");
-
-    assertEquals("null=vnull@1", send(IN, "null=v@1 null=null@9"));
-    assertEquals(9, status().skipped());
-  }
-
-  @Test
   void headersGoWithARecordAndWhatTimeCausesHasNone() {
     var moved = in.keyBy("moved", value -> value, TEXT).sorted("sorted");
     var windows = moved.aggregate("windows", Windows.tumbling(ofMillis(10)), CONCAT);

@@ -33,10 +33,8 @@ record Chain(
   /** Enough for a writer to publish a time, and for a reader to use it. */
   static final long SLOW_COMMIT_MS = 5_000;
 
-  /** A reader waits this long for a writer that is down. A run costs by its simulated time. */
-  static final long MAX_WAIT_MS = Duration.ofMinutes(Amount.of(16, 16, 60)).toMillis();
-
-  static final long LONGEST_OUTAGE_MS = MAX_WAIT_MS - Duration.ofMinutes(2).toMillis();
+  /** A run costs by its simulated time. */
+  static final long LONGEST_OUTAGE_MS = Duration.ofMinutes(Amount.of(14, 14, 70)).toMillis();
 
   /**
    * @param changesKeys the writers call {@code to(topic, key)}
@@ -76,15 +74,6 @@ record Chain(
         .distinct()
         .sorted()
         .toList();
-  }
-
-  /**
-   * How much later the last windows may close. Clocks stand during an outage, and a reader that is
-   * denied can't tell a writer that is done from a writer that is down.
-   */
-  long lostTimeMs() {
-    return allOutages().mapToLong(Outage::lengthMs).filter(ms -> ms < MAX_WAIT_MS).sum()
-        + denied.size() * MAX_WAIT_MS;
   }
 
   private Stream<Outage> allOutages() {

@@ -64,7 +64,7 @@ final class ChainExamples {
             Set.of()));
   }
 
-  /** Two writers copy live records into one topic. The second is down for nearly the whole wait. */
+  /** Two writers copy live records into one topic. The second is down for long. */
   static Scenario oneOfTwoWritersIsDown() {
     return scenario(
         List.of(
@@ -86,7 +86,7 @@ final class ChainExamples {
         Chain.PLAIN.withOutages(
             Map.of(
                 1, List.of(crash(45_000, Chain.LONGEST_OUTAGE_MS)),
-                2, List.of(crash(Chain.MAX_WAIT_MS / 3, 5_000)))));
+                2, List.of(crash(Chain.LONGEST_OUTAGE_MS / 3, 5_000)))));
   }
 
   static Outage crash(long afterMs, long lengthMs) {

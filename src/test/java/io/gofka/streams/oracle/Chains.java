@@ -23,7 +23,10 @@ final class Chains {
   private static final long MINUTE_MS = Duration.ofMinutes(1).toMillis();
   private static final long WEEKS_MS = Duration.ofDays(21).toMillis();
 
-  /** After the last input, an application has closed its last windows within this time. */
+  /**
+   * After the last input, an application has been completed, and has closed its last windows,
+   * within this time.
+   */
   private static final long DONE_MS = 20 * MINUTE_MS;
 
   private final SplittableRandom random;

@@ -25,8 +25,8 @@ final class Execution {
   /** A step that doesn't wait for time has this long, which is too short to wait for silence. */
   private static final long PATIENCE_MS = 60_000;
 
-  /** An empty topic holds time back for 13 minutes; grace and the sizes of windows add to that. */
-  private static final long TIMED_PATIENCE_MS = Duration.ofMinutes(22).toMillis();
+  /** For each application: until its input is declared complete, and a margin. */
+  private static final long TIMED_PATIENCE_MS = Duration.ofMinutes(12).toMillis();
 
   /**
    * @param subject the kind of the step that is wrong; empty when the simulation has failed
@@ -35,6 +35,7 @@ final class Execution {
 
   private final Scenario scenario;
   private final Deployment deployment;
+  private final Ending ending;
   private final Set<String> topics = new HashSet<>();
   private final Set<String> links = new HashSet<>();
   private final List<Write> committed = new ArrayList<>();
@@ -47,6 +48,7 @@ final class Execution {
   private Execution(Scenario scenario) {
     this.scenario = scenario;
     this.deployment = new Deployment(scenario.cluster().seed(), this::onCommitted);
+    this.ending = new Ending(scenario, deployment);
   }
 
   static Optional<Failure> failureOf(Scenario scenario) {
@@ -141,11 +143,18 @@ final class Execution {
       if (committed.size() > before) {
         mismatch = Oracle.firstMismatch(scenario, committed);
       }
+      if (mismatch.isPresent()
+          && deployment.timestampMs() - lastActivityMs >= PATIENCE_MS
+          && ending.completeUpTo(mismatch.get().step.application())) {
+        lastActivityMs = deployment.timestampMs();
+      }
     }
     return mismatch.or(
         () -> {
           deployment.close();
-          return Oracle.firstMismatch(scenario, committed).filter(found -> found.isFinal);
+          return Oracle.firstMismatch(scenario, committed)
+              .filter(found -> found.isFinal)
+              .or(() -> ending.firstMistimed(committed));
         });
   }
 
@@ -156,6 +165,7 @@ final class Execution {
     } else {
       deployment.run(ROUND_MS);
     }
+    ending.completeFirstApplications();
   }
 
   /** The rounds grow, because there may be weeks to pass. */
@@ -163,13 +173,13 @@ final class Execution {
     long beginMs = deployment.timestampMs();
     for (long nowMs = beginMs; nowMs < endMs; nowMs = deployment.timestampMs()) {
       deployment.run(Math.min(endMs - nowMs, Math.max(ROUND_MS, (nowMs - beginMs) / 10)));
+      ending.completeFirstApplications();
     }
   }
 
   /** How long nothing must have happened before this verdict stands. */
   private long patienceMs(Optional<Mismatch> verdict) {
-    long timedMs =
-        TIMED_PATIENCE_MS * scenario.applications().size() + scenario.chain().lostTimeMs();
+    long timedMs = TIMED_PATIENCE_MS * scenario.applications().size();
     long untimedMs = PATIENCE_MS + scenario.chain().slow().stream().mapToLong(this::sampleMs).sum();
     return verdict
         .map(found -> found.isFinal ? 0 : found.step.waitsForTime() ? timedMs : untimedMs)

@@ -22,9 +22,9 @@ record Limits(
   /** Longer than any scenario. */
   static final long UNBOUNDED_MS = Duration.ofDays(365).toMillis();
 
-  static final long MAX_TOPIC_LAG_MS = Duration.ofMinutes(10).toMillis();
+  /** A quiet partition doesn't follow a record of its topic that is younger than this. */
+  private static final long MAX_PAUSE_MS = Duration.ofMinutes(2).toMillis();
 
-  private static final long MAX_DELAY_GROWTH_MS = Duration.ofMinutes(2).toMillis();
   private static final long LIVE_SLACK_MS = 1_000 + 2 * Deployment.MAX_SKEW_MS;
 
   /**
@@ -33,16 +33,12 @@ record Limits(
   static Limits of(Step source, Scenario scenario, List<Write> writes) {
     long graceMs = scenario.graceMs(source);
     Map<Integer, Long> highestMs = new HashMap<>();
-    long leastDelayMs = UNBOUNDED_MS;
+    List<Write> own =
+        writes.stream().filter(it -> it.event().topic().equals(source.name())).toList();
     boolean isPunctual = true;
     long slackMs = 0;
-    for (Write write : writes) {
+    for (Write write : own) {
       Event event = write.event();
-      if (!event.topic().equals(source.name())) {
-        leastDelayMs = Math.min(leastDelayMs, write.delayMs() + MAX_TOPIC_LAG_MS);
-        continue;
-      }
-      leastDelayMs = Math.min(leastDelayMs, write.delayMs());
       long disorderMs =
           highestMs.merge(scenario.cluster().partitionOf(event), event.timestampMs(), Math::max)
               - event.timestampMs();
@@ -51,19 +47,27 @@ record Limits(
         slackMs = UNBOUNDED_MS;
       }
       if (!write.isThereAtStart()) {
-        long maxDelayMs =
+        isPunctual &=
             scenario
                 .timing()
                 .idleAfter()
-                .map(idle -> idle.toMillis() - Deployment.MAX_SKEW_MS)
-                .orElse(leastDelayMs + MAX_DELAY_GROWTH_MS);
-        isPunctual &= write.delayMs() < maxDelayMs + graceMs;
+                .map(idle -> write.delayMs() < idle.toMillis() - Deployment.MAX_SKEW_MS + graceMs)
+                .orElseGet(() -> followedMs(own, write.atMs()) <= event.timestampMs() + graceMs);
         // A record that is written before its timestamp can't see the rows written in between.
         slackMs = Math.max(slackMs, Math.abs(write.atMs() - event.timestampMs()) + LIVE_SLACK_MS);
       }
     }
     boolean isLookup = source.kind() == Step.Kind.LOOKUP_TABLE;
     return new Limits(isPunctual, slackMs, source.expires(), isLookup, isLookup);
+  }
+
+  /** The highest time that a quiet partition of the topic may have at this moment. */
+  private static long followedMs(List<Write> topic, long atMs) {
+    return topic.stream()
+        .filter(write -> write.atMs() + MAX_PAUSE_MS <= atMs)
+        .mapToLong(write -> write.event().timestampMs())
+        .max()
+        .orElse(Long.MIN_VALUE);
   }
 
   Limits punctual() {

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.streams.differential.Event;
 import io.gofka.streams.oracle.Scenario.Write;
 import io.gofka.streams.oracle.Step.Kind;
+import io.gofka.streams.simulation.Deployment;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,15 +78,21 @@ class OracleTest {
   }
 
   @Test
-  void recordsMayBeLateOnlyWhenTheirDelayGrowsByTwoMinutesAndTheGrace() {
-    assertTrue(isPunctual(155_000, 279_000));
-    assertFalse(isPunctual(155_000, 281_000));
+  void recordMayBeLateOnlyTwoMinutesAfterAnotherPartitionHasPassedItsGrace() {
+    assertTrue(isPunctual(5_001, 119_000));
+    assertTrue(isPunctual(5_000, 3_600_000));
+    assertFalse(isPunctual(5_001, 120_000));
   }
 
-  private static boolean isPunctual(long firstDelayMs, long secondDelayMs) {
-    List<Write> input =
-        List.of(
-            Examples.live("s0", "v", 0, firstDelayMs), Examples.live("s0", "w", 1, secondDelayMs));
+  private static boolean isPunctual(long behindMs, long pauseMs) {
+    Write first = Examples.live("s0", "v", 10_000, 0);
+    String key =
+        Event.KEYS.stream()
+            .filter(each -> Deployment.partitionOf(each, 3) != Deployment.partitionOf("a", 3))
+            .findFirst()
+            .orElseThrow();
+    var next = new Event("s0", key, "w", first.event().timestampMs() - behindMs);
+    List<Write> input = List.of(first, new Write(next, first.atMs() + pauseMs));
     return Limits.of(JOIN.get(0), Examples.scenario(JOIN, input), input).isPunctual();
   }
 
@@ -99,16 +107,13 @@ class OracleTest {
   }
 
   @Test
-  void readerMustWaitForItsWriterUpToTheLimit() {
-    Write first = Examples.live("s2", "first", 0, 0);
-    Write inTime = Examples.live("s2", "next", 0, Chain.MAX_WAIT_MS - 100_000);
-    Write tooLate = Examples.live("s2", "next", 0, Chain.MAX_WAIT_MS + 100_000);
-    Chain denied = Chain.PLAIN.withDenied(Set.of(2));
+  void readerMustWaitForItsWriterWithoutLimit() {
+    long dayMs = 86_400_000;
+    List<Write> read =
+        List.of(Examples.live("s2", "first", 0, 0), Examples.live("s2", "next", 0, dayMs));
 
-    assertTrue(mustWait(denied, List.of(first, inTime)));
-    assertFalse(mustWait(denied, List.of(first, tooLate)));
-    assertTrue(mustWait(secondWriterDownFor(Chain.MAX_WAIT_MS - 100_000), List.of(first, tooLate)));
-    assertFalse(mustWait(secondWriterDownFor(Chain.MAX_WAIT_MS), List.of(first, tooLate)));
+    assertTrue(mustWait(Chain.PLAIN.withDenied(Set.of(2)), read));
+    assertTrue(mustWait(secondWriterDownFor(dayMs - 100_000), read));
   }
 
   private static Chain secondWriterDownFor(long lengthMs) {

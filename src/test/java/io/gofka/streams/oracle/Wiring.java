@@ -49,9 +49,6 @@ final class Wiring {
 
   void describe(int application) {
     scenario.timing().idleAfter().ifPresent(app::idleAfter);
-    if (Chain.MAX_WAIT_MS != Duration.ofHours(1).toMillis()) {
-      app.waitForWriters(Duration.ofMillis(Chain.MAX_WAIT_MS));
-    }
     for (Step step : scenario.steps()) {
       if (step.application() == application) {
         add(step);

@@ -13,8 +13,7 @@ import java.util.Set;
  * Decides whether the time of a link's reader must wait for the link's writers. If so, a record
  * that is punctual in its writer is punctual in the reader, too.
  *
- * <p>The reader must know each writer before time passes the writer's records, and must hear of the
- * writer from then on.
+ * <p>The reader must know each writer before time passes the writer's records.
  *
  * @param read the writes to all topics that the reader reads, in the order of each partition
  */
@@ -41,27 +40,20 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
         return false; // Equal records don't tell who has written first.
       }
       ofEarlierWriters.addAll(events);
-      if (!own.isEmpty() && (isPassedByClock(own) || isOvertaken(own) || isGivenUp(writer, own))) {
+      if (!own.isEmpty() && (isPassedWhileQuiet(own) || isOvertaken(own))) {
         return false;
       }
     }
     return true;
   }
 
-  /**
-   * Before the writer's first record, the clock of this or another topic moves quiet partitions.
-   */
-  private boolean isPassedByClock(List<Write> own) {
+  /** Before the writer's first record, quiet partitions follow another writer's records. */
+  private boolean isPassedWhileQuiet(List<Write> own) {
     long knownMs = firstSeenMs(own);
     long oldestMs = own.stream().mapToLong(Writers::timestampMs).min().orElseThrow();
-    for (Write other : read) {
-      long runMs = knownMs - seenMs(other) - QUIET_MS;
-      long lagMs = isOnLink(other) ? 0 : Limits.MAX_TOPIC_LAG_MS;
-      if (runMs >= 0 && timestampMs(other) + runMs - lagMs - graceMs() > oldestMs) {
-        return true;
-      }
-    }
-    return false;
+    return read.stream()
+        .filter(other -> isOnLink(other) && seenMs(other) + QUIET_MS <= knownMs)
+        .anyMatch(other -> timestampMs(other) - graceMs() > oldestMs);
   }
 
   /** Before the reader knows this writer, another writer's record raises the time. */
@@ -87,31 +79,6 @@ record Writers(Step link, Scenario scenario, List<Write> read) {
         scenario.chain().outagesOf(link.application()).stream()
             .anyMatch(down -> down.fromMs() < firstMs + SPREAD_MS && down.untilMs() > firstMs);
     return isReaderDown ? Long.MAX_VALUE : firstMs + SPREAD_MS;
-  }
-
-  /** A reader stops waiting for a writer of which it has heard nothing for the whole wait. */
-  private boolean isGivenUp(int writer, List<Write> own) {
-    long beginMs = scenario.writersOf(link).size() == 1 ? firstSeenMs(own) : startMs();
-    Map<Integer, Long> lastSeenMs = new HashMap<>();
-    for (Write write : own) {
-      long silentMs = seenMs(write) - lastSeenMs.getOrDefault(partitionOf(write), beginMs);
-      if (silentMs > patienceMs(writer, write.atMs())) {
-        return true;
-      }
-      lastSeenMs.put(partitionOf(write), seenMs(write));
-    }
-    return false;
-  }
-
-  /** How long a partition may have had no record of the writer before this time. */
-  private long patienceMs(int writer, long atMs) {
-    if (scenario.chain().outagesOf(writer).stream()
-        .anyMatch(down -> down.lengthMs() >= Chain.MAX_WAIT_MS && down.untilMs() <= atMs)) {
-      return QUIET_MS;
-    }
-    // Without the writer's status, only its records show that it runs.
-    boolean isDenied = scenario.chain().denied().contains(link.application());
-    return isDenied ? Chain.MAX_WAIT_MS : Limits.UNBOUNDED_MS;
   }
 
   private long firstSeenMs(List<Write> writes) {

@@ -11,6 +11,7 @@
  * engine. Where the guide permits several outputs, the oracle checks that the actual output is
  * among them, and computes the next steps from it. {@code Limits} decides what the arrival of the
  * input allows the oracle to demand, with {@code Writers} for the output of another application.
- * {@code Shrinker} makes a failing scenario small.
+ * {@code Ending} declares the input complete, and checks what time has done until then. {@code
+ * Shrinker} makes a failing scenario small.
  */
 package io.gofka.streams.oracle;

@@ -11,6 +11,7 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.simulation.World;
 import io.gofka.streams.Streams;
+import io.gofka.streams.status.TimeRecords;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Partitioning;
 import io.smallrye.mutiny.Uni;
@@ -118,6 +119,19 @@ public final class Deployment {
         .filter(own -> own.application().equals(application))
         .findAny()
         .orElseThrow();
+  }
+
+  /**
+   * Declares the application's input complete until a time that has passed. Returns false if the
+   * application has yet to create the topic for that.
+   */
+  public boolean complete(String application, long untilMs) {
+    EncodedRecord record = new TimeRecords(application).complete(untilMs, timestampMs());
+    if (cluster.shapes(List.of(record.topic())).isEmpty()) {
+      return false;
+    }
+    cluster.logOf(record).append(record, null);
+    return true;
   }
 
   /** Removes all that the settings of each topic allow. */

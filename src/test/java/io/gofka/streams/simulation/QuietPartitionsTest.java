@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,16 +86,22 @@ class QuietPartitionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void topicThatIsEmptyOrUnusedForAMonthDelaysResultsBy13Minutes(boolean isEmpty) {
+  void topicThatIsEmptyOrUnusedForAMonthDoesNotFollowAnotherTopic(boolean isEmpty) {
     runUntil("23:00");
     var app = new TimedApplication(world, ofMinutes(1), GRACE, "in", "unused");
     app.startInstance();
     if (!isEmpty) {
-      app.send("unused", 0, now().minus(MONTH), 1);
+      app.send("unused", 0, now().minus(MONTH), 0);
     }
-    sendUntil("23:14", app, 0);
+    sendSparselyUntil("23:20", app, 0);
+    assertEquals(List.of(), app.results);
+    assertContains("no partition of unused gets a newer record", ownerOf(app, 0).status());
 
-    assertWritten(app, at("23:01"), "23:13:35", 1);
+    app.send("unused", 0, at("23:00:30"), 0);
+    app.send("unused", 0, now(), 0);
+    runUntil("23:23");
+    assertWritten(app, at("23:01"), "23:22:30", 1);
+    assertCompleteAt("23:23", app);
   }
 
   @Test
@@ -112,16 +119,6 @@ class QuietPartitionsTest {
     assertCompleteAt("23:15", app);
   }
 
-  @Test
-  void lastHourOfHistoryThatEndsAtTenPastCloses53MinutesLater() {
-    var app = startAt("22:00", ofHours(1));
-    runUntil("22:01");
-    send(app, 0, at("23:10").minus(MONTH));
-
-    assertCompleteAt("22:54", app);
-    assertWritten(app, MIDNIGHT.minus(MONTH), "22:53:35", 1);
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {0, 5})
   void shortWindowsOfOneApplicationAreNotLateForAnother(int graceSeconds) {
@@ -129,7 +126,7 @@ class QuietPartitionsTest {
     var second = readerOf(first, ofSeconds(40), ofSeconds(graceSeconds));
     sendUntil("23:04", first, 0);
 
-    assertCompleteAt("23:10", second);
+    assertCompleteAt("23:10", first, second);
   }
 
   @Test
@@ -137,10 +134,14 @@ class QuietPartitionsTest {
     var hourly = startAt("22:59", ofHours(1));
     var daily = readerOf(hourly, ofDays(1), GRACE);
     sendSparselyUntil("00:00", hourly, 0);
+    sendUntil("00:00:10", hourly, 0);
+    runUntil("00:06");
 
-    assertCompleteAt("00:06", daily);
     assertWritten(hourly, MIDNIGHT, "00:02:35", 1);
-    assertWritten(daily, MIDNIGHT, "00:05:10", 2);
+    hourly.complete();
+    daily.complete();
+    assertEquals(List.of(), daily.late);
+    assertEquals(sent - 10, daily.total());
   }
 
   @ParameterizedTest
@@ -152,93 +153,82 @@ class QuietPartitionsTest {
     sendSparselyUntil("23:30", hourly, 0, 1);
     sendSparselyUntil("00:00", hourly, 0);
 
-    assertCompleteAt("00:11", daily);
+    assertCompleteAt("00:11", hourly, daily);
   }
 
   @Test
-  void chainOfThreeReportsTheLastHourAsLateWhenItsInputStops() {
-    var daily = chainWhoseInputStops(GRACE, GRACE);
-
-    assertEquals(120, daily.total());
-    assertEquals(List.of(sent - 120), daily.late);
-  }
-
-  @Test
-  void chainOfThreeIsCompleteWithFiveMinutesOfGraceForEachUpstreamApplication() {
-    assertCompleteAt("00:25", chainWhoseInputStops(ofMinutes(5), ofMinutes(10)));
-  }
-
-  /** Both inputs before the daily sums are busy at 23:00, so that hour has the least delay. */
-  private TimedApplication chainWhoseInputStops(Duration hourlyGrace, Duration dailyGrace) {
+  void chainOfThreeLosesNothingWhenItsInputStops() {
     var minutes = startAt("22:59", ofMinutes(1));
-    var hourly = readerOf(minutes, ofHours(1), hourlyGrace);
-    var daily = readerOf(hourly, ofDays(1), dailyGrace);
+    var hourly = readerOf(minutes, ofHours(1), GRACE);
+    var daily = readerOf(hourly, ofDays(1), GRACE);
     sendUntil("23:01:10", minutes, 0, 1);
     hourly.send("in", 1, at("23:01"), 0);
     sendSparselyUntil("23:59:30", minutes, 0, 1);
-    runUntil("00:06");
-    return daily;
+
+    assertCompleteAt("00:25", minutes, hourly, daily);
   }
 
   @Test
-  void resultOfAWriterThatIsDownOverMidnightIsReportedAsLate() {
+  void resultOfAWriterThatIsDownOverMidnightCounts() {
     var hourly = startAt("22:59", ofHours(1));
     var daily = readerOf(hourly, ofDays(1), GRACE);
-    hourly.send("in", 0, now(), 22);
+    send(hourly, 0, now());
     runUntil("23:29");
-    hourly.send("in", 0, now(), 23);
-    runUntil("23:30");
+    send(hourly, 0, now());
+    runUntil("23:33");
+    assertEquals(1, hourly.total());
     hourly.stop();
     runUntil("00:30");
     hourly.startInstance();
-    sendUntil("00:31", hourly, 0, 1);
 
-    assertEquals(22, daily.total());
-    assertEquals(List.of(23L), daily.late);
+    assertCompleteAt("00:31", hourly, daily);
   }
 
   @Test
-  void quietPartitionsContinueFromTheirCommittedTimeAfterARestart() {
+  void quietPartitionKeepsItsTimeAfterARestartAndFollowsAgain150SecondsLater() {
     var app = startAt("23:00", ofMinutes(5));
     send(app, 0, now());
-    runUntil("23:06:45");
+    runUntil("23:06");
+    send(app, 0, now());
+    runUntil("23:07");
     app.stop();
     runUntil("23:30");
     app.startInstance();
 
     runUntil("23:30:45");
-    assertEquals(List.of(), app.results, "the outage doesn't count");
-    assertCompleteAt("23:31:30", app);
+    assertEquals(at("23:00"), task(app, 1).time().orElseThrow());
+    runUntil("23:33");
+    assertWritten(app, at("23:05"), "23:32:30", 2);
   }
 
   @Test
   void quietPartitionStaysQuietWhenItMoves() {
     var app = startAt("23:00", ofMinutes(2));
-    send(app, 0, now());
-    runUntil("23:03:30");
     app.startInstance();
+    sendUntil("23:03:30", app, 0);
+    app.stop(ownerOf(app, 1));
+    runUntil("23:05");
 
-    assertCompleteAt("23:05:15", app);
+    assertWritten(app, at("23:02"), "23:04:35", 1);
   }
 
   @Test
-  void timeOfTenSecondsAgoStandsFor140SecondsAfterAnUpgrade() {
+  void timeThatFollowedTheWallClockStandsInAVersionWithoutIdleAfter() {
     runUntil("23:00");
     var app = new TimedApplication(world, ofMinutes(1), GRACE, "in");
     app.startInstance(
         new TimedApplication(world, ofMinutes(1), GRACE, "in").app.idleAfter(ofSeconds(10)));
     send(app, 0, now());
-    assertCompleteAt("23:01:20", app);
+    runUntil("23:01:20");
+    assertEquals(1, app.total());
     app.stop();
     app.startInstance();
     runUntil("23:01:30");
     Instant committed = task(app, 1).time().orElseThrow();
 
     assertTrue(committed.isAfter(at("23:01:04")), committed.toString());
-    runUntil("23:03:30");
+    runUntil("23:10");
     assertEquals(committed, task(app, 1).time().orElseThrow());
-    runUntil("23:03:45");
-    assertTrue(task(app, 1).time().orElseThrow().isAfter(committed));
   }
 
   @Test
@@ -252,39 +242,31 @@ class QuietPartitionsTest {
   }
 
   @Test
-  void threeRecordsHaveTheirResultAfter165Seconds() {
-    var app = startAt("23:00", ofSeconds(10));
-    runUntil("23:01");
-    sendUntil("23:01:03", app, 0);
-
-    assertCompleteAt("23:04", app);
-    assertWritten(app, at("23:01:10"), "23:03:45", 1);
-  }
-
-  @Test
-  void statusSaysWhyAWindowWaitsAndUntilWhen() {
+  void statusSaysWhyAQuietPartitionHoldsTimeBack() {
     var app = startAt("23:00", ofHours(1));
     // Silence counts from the start of a fetch, which may be a second before the record.
     runUntil("23:05:01");
     assertContains("until the application gets its first record", task(app, 1).waiting());
-    send(app, 0, now());
 
-    runUntil("23:05:10");
+    send(app, 1, now());
+    sendUntil("23:05:10", app, 0);
     assertContains("until a record comes or until 2026-01-01T23:07:3", task(app, 1).waiting());
-    runUntil("23:08");
-    assertContains("in-1 is quiet", task(app, 1).waiting());
-    assertContains("next due at about 2026-01-02T00:02:3", ownerOf(app, 0).status());
+    sendUntil("23:08", app, 0);
+    assertContains(
+        "in-1 is quiet, and its time follows the topic's other partitions", task(app, 1).waiting());
   }
 
   @Test
-  void logSaysWhenAWindowIsDue() {
+  void logSaysWhenAWindowIsDueByTheWallClock() {
     var logger = (Logger) LoggerFactory.getLogger("io.gofka.streams.instance.Warnings");
     var lines = new ListAppender<ILoggingEvent>();
     lines.start();
     logger.addAppender(lines);
     logger.setLevel(Level.INFO);
     try {
-      var app = startAt("23:00", ofHours(1));
+      runUntil("23:00");
+      var app = new TimedApplication(world, ofHours(1), GRACE, "in");
+      app.startInstance(app.app.idleAfter(ofSeconds(150)));
       runUntil("23:01");
       send(app, 0, now());
       runUntil("23:06");
@@ -317,10 +299,9 @@ class QuietPartitionsTest {
   @Test
   void outageOfALeaderDoesNotCountAsSilence() {
     var app = startAt("23:00", ofSeconds(1));
-    send(app, 0, now());
-    runUntil("23:04");
+    sendUntil("23:04", app, 0);
     app.cluster.log(new TopicPartition("in", 1)).loseLeader(600 * World.SECONDS);
-    runUntil("23:15");
+    sendSparselyUntil("23:15", app, 0);
     send(app, 1, at("23:04"));
 
     assertCompleteAt("23:18", app);
@@ -392,8 +373,11 @@ class QuietPartitionsTest {
     }
   }
 
-  private void assertCompleteAt(String time, TimedApplication app) {
+  /** Completes the applications of a chain in their order, and checks the last one. */
+  private void assertCompleteAt(String time, TimedApplication... chain) {
     runUntil(time);
+    Stream.of(chain).forEach(TimedApplication::complete);
+    TimedApplication app = chain[chain.length - 1];
     assertEquals(0, app.late.size(), "late records");
     assertEquals(sent, app.total());
   }

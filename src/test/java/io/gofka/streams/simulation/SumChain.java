@@ -16,6 +16,7 @@ import io.gofka.simulation.World;
 import io.gofka.streams.KeyedStream;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
+import io.gofka.streams.status.TimeRecords;
 import io.gofka.streams.topology.Description;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +81,13 @@ final class SumChain {
 
   void stop(String application) {
     instances.get(application).closeAll();
+  }
+
+  /** Declares the application's input complete until now, and lets its last windows close. */
+  void complete(String application) {
+    Instant now = now();
+    append(new TimeRecords(application).complete(now.toEpochMilli(), now.toEpochMilli()));
+    TimedApplication.runUntil(world, now.plusSeconds(20));
   }
 
   String status(String application) {

@@ -76,6 +76,17 @@ final class TimedApplication {
     return instances.running().stream().map(each -> each.life().orElseThrow().running).toList();
   }
 
+  /** Declares the input complete until now, and lets the last windows close. */
+  void complete() {
+    Instant now = now(cluster.world());
+    var _ = running().getFirst().completeUntil(now).subscribeAsCompletionStage();
+    runUntil(cluster.world(), now.plusSeconds(10));
+  }
+
+  void stop(RunningStreams instance) {
+    instances.running().get(running().indexOf(instance)).close();
+  }
+
   void stop() {
     instances.closeAll();
   }

@@ -25,6 +25,7 @@ import io.gofka.streams.task.TopicShape;
 import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,9 +35,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class WritersTest {
   private final SumChain chain = new SumChain();
   private final Streams first = summing("first", "in", 1, "mid");
-  private final Streams second = summing("second", "mid", 5, "out").waitForWriters(ofMinutes(10));
+  private final Streams second = summing("second", "mid", 5, "out");
 
-  /** Two minutes are summed, and the third is open. Without a wait, 09:05 is passed by 09:08. */
+  /** Two minutes are summed, and the third is open. */
   private void stopWriterAtHalfPastTwo() {
     chain.start(first);
     chain.start(second);
@@ -44,9 +45,34 @@ class WritersTest {
     chain.stop("first");
   }
 
-  @Test
-  void retiredWriterIsWaitedForAndThenForgotten() {
+  /** The same, and another producer then passes 09:05 in both partitions of the reader's input. */
+  private void stopWriterAndPassIt() {
     stopWriterAtHalfPastTwo();
+    sendZeros("mid", "09:06");
+  }
+
+  private void sendZeros(String topic, String time) {
+    for (int partition = 0; partition < 2; partition++) {
+      chain.append(numbers(topic).record("key", 0L).partition(partition), at(time), List.of());
+    }
+  }
+
+  @Test
+  void writerThatIsDownIsWaitedForWithoutLimit() {
+    stopWriterAndPassIt();
+
+    chain.runUntil("10:15");
+    assertEquals(0, chain.total("out"));
+    assertStatus(
+        "The wait ends when it goes on. If it is gone for good, set GOFKA_STREAMS_IGNORE_WRITERS=first");
+    chain.start(first);
+    assertCompleteAt("10:16");
+  }
+
+  @Test
+  void retiredWriterIsForgottenAfterTheChosenWait() {
+    second.waitForWriters(ofMinutes(10));
+    stopWriterAndPassIt();
 
     chain.runUntil("09:14:50");
     assertEquals(0, chain.total("out"));
@@ -63,7 +89,7 @@ class WritersTest {
 
   @Test
   void readerThatRestartsKnowsTheWriterThatIsDown() {
-    stopWriterAtHalfPastTwo();
+    stopWriterAndPassIt();
     chain.runUntil("09:09");
     chain.stop("second");
     chain.start(second);
@@ -76,7 +102,7 @@ class WritersTest {
 
   @Test
   void writerThatIsResetIsNotWaitedFor() {
-    stopWriterAtHalfPastTwo();
+    stopWriterAndPassIt();
     chain.cluster.delete("first.streams");
 
     chain.runUntil("09:08");
@@ -86,7 +112,7 @@ class WritersTest {
   @Test
   void ignoredWriterIsNotWaitedFor() {
     second.ignoreWriter("first");
-    stopWriterAtHalfPastTwo();
+    stopWriterAndPassIt();
 
     chain.runUntil("09:08");
     assertEquals(24, chain.total("out"));
@@ -99,6 +125,7 @@ class WritersTest {
     chain.start(second.waitForWriters(ofMinutes(1)));
     chain.sendUntil("09:02:30");
     writer.pause();
+    sendZeros("mid", "09:06");
     chain.runUntil("09:10");
     assertStatus("The wait ends when first goes on; see: gofka streams first");
 
@@ -113,6 +140,7 @@ class WritersTest {
     chain.start(second.waitForWriters(ofMinutes(1)));
     chain.sendUntil("09:02:30");
     writer.pause();
+    sendZeros("mid", "09:06");
     chain.cluster.log(new TopicPartition("first.streams", 0)).loseLeader(420 * World.SECONDS);
 
     chain.runUntil("09:10");
@@ -142,6 +170,7 @@ class WritersTest {
     chain.start(summing("second", "copy", 5, "out"));
     chain.sendUntil("09:02:30");
     chain.stop("first");
+    sendZeros("mid", "09:06");
     chain.runUntil("09:10");
     chain.start(first);
 
@@ -160,12 +189,27 @@ class WritersTest {
             });
     assertEquals(1, warnings.size(), warnings.toString());
     assertTrue(warnings.get(0).endsWith("Allow Read on the topic first.streams"), warnings.get(0));
+    sendZeros("mid", "09:06");
+    chain.runUntil("09:12:40");
     assertStatus("Allow Read on the topic first.streams for prompt results");
 
     chain.start(first);
     chain.sendUntil("09:17");
     assertEquals(30, chain.total("out"), "the empty partition follows the headers");
-    assertCompleteAt("09:39");
+    assertCompleteAt("09:21", "first", "second");
+  }
+
+  @Test
+  void withoutReadTimeTrailsBehindAWriterThatIsSilentForTheChosenWait() {
+    chain.clusterOf("second").forbid("first.streams");
+    second.waitForWriters(ofMinutes(1));
+    stopWriterAndPassIt();
+    chain.runUntil("09:10");
+    assertEquals(0, chain.total("out"));
+
+    sendZeros("mid", "09:09");
+    chain.runUntil("09:10:20");
+    assertEquals(24, chain.total("out"));
   }
 
   @Test
@@ -178,6 +222,7 @@ class WritersTest {
     chain.start(first.partitions("all", 1));
     chain.runUntil("09:00:20");
     chain.stop("first");
+    sendZeros("mid", "09:06");
     chain.start(second);
 
     chain.runUntil("09:04");
@@ -195,7 +240,7 @@ class WritersTest {
     chain.sendUntil("09:24:50");
     chain.start(rare);
 
-    chain.sendUntil("09:31");
+    chain.sendUntil("09:33");
     assertEquals(0, chain.total("late"));
     assertEquals(240, chain.total("out"));
   }
@@ -208,7 +253,7 @@ class WritersTest {
     chain.start(summing("first", "in", 1, "mid").withoutTimeHeader());
     chain.sendUntil("09:05");
 
-    assertCompleteAt("09:11");
+    assertCompleteAt("09:11", "first", "second");
     assertEquals(
         List.of(true, false, false, false, false),
         chain.records("mid").stream().map(TimeHeader::isOn).toList());
@@ -218,11 +263,17 @@ class WritersTest {
   void applicationsInACycleDoNotWaitForEachOther() {
     Streams head = Streams.named("first");
     SumChain.sumUp(head.stream(numbers("in")).merge(head.stream(numbers("out"))), 1, "mid");
-    chain.append(numbers("out").record("key", 0L).partition(0), at("09:00"), List.of());
     chain.start(head);
     chain.start(summing("second", "mid", 1, "out"));
 
-    List<String> warnings = LoggedWarnings.during(() -> chain.sendUntil("09:16"));
+    List<String> warnings =
+        LoggedWarnings.during(
+            () -> {
+              for (int minute = 1; minute <= 7; minute++) {
+                chain.sendUntil("09:0" + minute);
+                sendZeros("out", "09:0" + minute);
+              }
+            });
     assertTrue(chain.records("mid").size() >= 4, chain.status("first"));
     assertTrue(warnings.toString().contains("from this application's own output"), "" + warnings);
   }
@@ -237,6 +288,8 @@ class WritersTest {
               .addTo(record.encode(at("09:00").toEpochMilli()), new TopicShape(2, 1_000, true))
               .orElseThrow());
     }
+
+    sendZeros("mid", "09:06");
 
     List<String> warnings = LoggedWarnings.during(() -> chain.runUntil("09:08"));
     assertTrue(warnings.toString().contains("More than 16 applications write mid"), "" + warnings);
@@ -319,6 +372,7 @@ class WritersTest {
     chain.start(second);
     chain.runUntil("09:04");
     chain.send(0, at("02:04"));
+    chain.send(0, at("02:06"));
     chain.runUntil("09:09");
 
     assertEquals(1, chain.total("out"));
@@ -326,7 +380,7 @@ class WritersTest {
 
     chain.stop("second");
     chain.start(summing("second", "mid", 5, "out").ignoreWriter("first"));
-    assertCompleteAt("09:13");
+    assertCompleteAt("09:13", "second");
   }
 
   /** Until 09:04, the writer and its input are the same as in the test above. */
@@ -342,7 +396,7 @@ class WritersTest {
     chain.stop("second");
     chain.environment = Map.of("GOFKA_STREAMS_IGNORE_WRITERS", "other, first");
     chain.start(second);
-    assertCompleteAt("09:13");
+    assertCompleteAt("09:13", "second");
   }
 
   private static Streams timerFirst() {
@@ -366,6 +420,7 @@ class WritersTest {
     chain.start(copier);
     chain.sendUntil("09:07");
     chain.runUntil("09:13");
+    chain.complete("first");
 
     assertEquals(chain.sent + repeats, chain.total("out") + chain.total("late"));
     chain
@@ -378,7 +433,12 @@ class WritersTest {
   }
 
   private void assertCompleteAt(String time) {
+    assertCompleteAt(time, "first");
+  }
+
+  private void assertCompleteAt(String time, String... completed) {
     chain.runUntil(time);
+    Stream.of(completed).forEach(chain::complete);
     assertEquals(0, chain.total("late"));
     assertEquals(chain.sent, chain.total("out"), chain.status("second"));
   }

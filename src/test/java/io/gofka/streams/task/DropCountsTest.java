@@ -119,7 +119,7 @@ class DropCountsTest {
 
   @Test
   void senderFindsTheGraceForAWindowBehindItsRepartitionTopic() {
-    app.stream(IN)
+    app.onFailure(FailurePolicy.skip().retries(0)).stream(IN)
         .grace(ofMillis(5))
         .keyBy("by", value -> value.equals("none") ? null : value, Codec.string())
         .grace(ofMillis(20))

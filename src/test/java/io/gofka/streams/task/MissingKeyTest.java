@@ -1,5 +1,7 @@
 package io.gofka.streams.task;
 
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,16 +12,20 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.Aggregate;
+import io.gofka.streams.KeyedStream;
 import io.gofka.streams.StreamRecord;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
 import io.gofka.streams.TestDriver;
+import io.gofka.streams.Windows;
+import io.gofka.streams.Within;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** A record that is dropped for lack of a key is counted, and each operator warns once. */
+/** A record that lacks the key that an operator needs is a failure. */
 class MissingKeyTest {
   private static final Topic<String, String> IN = Topic.ofStrings("in");
   private static final Topic<String, String> OTHER = Topic.ofStrings("other");
@@ -32,99 +38,93 @@ class MissingKeyTest {
     return value.equals("none") ? null : value;
   }
 
-  private static List<String> warnings(OwnedTask task) {
-    task.run();
-    return task.take(TaskEffect.KeyMissing.class).stream()
-        .map(TaskEffect.KeyMissing::text)
-        .toList();
-  }
-
-  @Test
-  void eachOperatorNamesItsFirstRecordWithoutAKey() {
-    var in = app.stream(IN);
-    in.keyBy("by-value", MissingKeyTest::keyOf, Codec.string()).to(OUT);
-    in.aggregate("counts", Aggregate.count());
-    var task = new OwnedTask(app);
-    task.fetch("in", "a=x@1", "a=none@2", "a=none@3", "null=x@4", "null=x@5");
-
-    List<String> warnings = warnings(task);
-
-    assertEquals(2, warnings.size(), warnings.toString());
-    assertTrue(warnings.get(0).matches(".*keyBy by-value .* offset 1 of in-0.*"), warnings.get(0));
-    assertTrue(warnings.get(1).matches(".*counts .* offset 3 of in-0.*"), warnings.get(1));
-    assertTrue(warnings.get(0).contains("app.requireKeys()"), warnings.get(0));
-    assertEquals(4, task.status().skipped());
-  }
-
-  @Test
-  void recordWithoutAKeyIsADeadLetterIfKeysAreRequired() {
-    app.requireKeys().onFailure(FailurePolicy.deadLetter(DEAD.name()));
-    var table = app.table(OTHER);
-    var in = app.stream(IN);
-    in.filter(value -> value.startsWith("n")).keyBy("by", MissingKeyTest::keyOf, Codec.string());
-    in.filter("joined"::equals).join(table, (value, row) -> row).to(OUT);
-    in.filter("counted"::equals).aggregate("counts", Aggregate.count());
-    in.filter("kept"::equals).leftJoin(table, (value, row) -> value).to(OUT);
-    table.aggregateBy("groups", MissingKeyTest::keyOf, Codec.string(), Aggregate.count());
-    var driver = TestDriver.start(app, Instant.EPOCH, 1);
-
-    driver.send(IN.record("k", "none"));
-    List.of("joined", "counted", "kept").forEach(value -> driver.send(IN.record(null, value)));
-    driver.send(OTHER.record(null, "row"));
-    driver.send(OTHER.record("without a group", "none"));
-
-    assertEquals(List.of("none", "joined", "counted", "row"), values(driver.take(DEAD)));
-    assertEquals(List.of("kept"), values(driver.take(OUT)));
-    assertEquals(5, driver.status().tasks().stream().mapToLong(StreamsStatus.Task::skipped).sum());
-  }
-
   private static List<String> values(List<StreamRecord<String, String>> records) {
     return records.stream().map(StreamRecord::value).toList();
   }
 
   @Test
-  void requiredKeyWithoutAPolicyMakesTheTaskWaitAndTheDriverThrow() {
-    app.requireKeys().stream(IN).keyBy("by-value", MissingKeyTest::keyOf, Codec.string());
+  void recordWithoutAKeyFailsInEachOperatorThatNeedsOne() {
+    List<BiConsumer<Streams, KeyedStream<String, String>>> programs =
+        List.of(
+            (own, _) -> own.table(IN),
+            (_, in) -> in.aggregate("a", Aggregate.count()),
+            (_, in) -> in.aggregate("a", Aggregate.count(), ofSeconds(1)),
+            (_, in) -> in.aggregate("a", Windows.tumbling(ofSeconds(1)), Aggregate.count()),
+            (_, in) -> in.sorted("a"),
+            (_, in) -> in.join("a", in, Within.of(ZERO), String::concat),
+            (own, in) -> in.join(own.table(OTHER), String::concat),
+            (_, in) -> in.<String, String>process("a", Codec.string(), (_, _) -> {}));
+    for (var program : programs) {
+      Streams own = Streams.named("app");
+      program.accept(own, own.stream(IN).grace(ZERO));
+      var driver = TestDriver.start(own, Instant.EPOCH, 1);
+
+      var thrown =
+          assertThrows(
+              GofkaException.BadData.class, () -> driver.send(IN.record(null, "x")), own::describe);
+      assertTrue(
+          thrown.getMessage().contains("at offset 0 of in-0: the record has no key"),
+          thrown.getMessage());
+    }
+  }
+
+  @Test
+  void nullFromKeyByMakesTheTaskWait() {
+    app.stream(IN).keyBy("by-value", MissingKeyTest::keyOf, Codec.string());
     var task = new OwnedTask(app);
     task.fetch("in", "a=none@1");
     task.run();
-    var driver = TestDriver.start(app, Instant.EPOCH);
 
-    String problem =
-        "keyBy by-value fails at offset 0 of in-0: the key is null, and app.requireKeys() is set";
-    assertEquals(Optional.of(problem), task.status().problem());
+    assertEquals(
+        Optional.of(
+            "keyBy by-value fails at offset 0 of in-0: the function has returned null for the key. Return a key, or filter such values out before"),
+        task.status().problem());
     assertEquals(0, task.status().skipped());
-    var thrown =
-        assertThrows(
-            GofkaException.BadData.class, () -> driver.send(IN.record("a", "none").partition(0)));
-    assertTrue(thrown.getMessage().endsWith(problem), thrown.getMessage());
   }
 
   @Test
-  void rowWithoutAGroupIsSkippedButItsDeletionIsNot() {
+  void rowWithoutAGroupFails() {
     app.table(IN).aggregateBy("groups", MissingKeyTest::keyOf, Codec.string(), Aggregate.count());
-    var task = new OwnedTask(app);
-    task.fetch("in", "a=x@1", "a=null@2", "b=none@3", "b=null@4");
+    var driver = TestDriver.start(app, Instant.EPOCH, 1);
 
-    String warnings = warnings(task).toString();
-
-    assertTrue(warnings.matches(".*groups .* offset 2 of in-0.*"), warnings);
-    assertEquals(1, task.status().skipped());
+    assertThrows(GofkaException.BadData.class, () -> driver.send(IN.record("a", "none")));
   }
 
   @Test
-  void innerJoinSkipsARecordWithoutAKeyAndALeftJoinKeepsIt() {
-    var in = app.stream(IN);
-    var table = app.table(OTHER);
-    in.join(table, (value, row) -> row).to(OUT);
-    in.leftJoin(table, (value, row) -> value).to(OUT);
-    var task = new OwnedTask(app);
-    task.fetch("other", "k=row@0");
-    task.fetch("in", "null=x@1");
+  void rowThatAnEarlierVersionHasStoredWithoutAGroupCanChange() {
+    app.table(IN)
+        .filter(row -> keyOf(row) != null)
+        .aggregateBy("groups", MissingKeyTest::keyOf, Codec.string(), Aggregate.count());
+    var driver = TestDriver.start(app, Instant.EPOCH, 1);
+    driver.send(IN.record("a", "none"));
+    Streams next = Streams.named("app");
+    var groups =
+        next.table(IN)
+            .aggregateBy("groups", MissingKeyTest::keyOf, Codec.string(), Aggregate.count());
+    driver.restart(next);
 
-    assertEquals(List.of("null=x@1"), task.output());
-    assertEquals(1, warnings(task).size());
-    assertEquals(1, task.status().skipped());
+    driver.send(IN.record("a", "x"));
+    assertEquals(Optional.of(1L), driver.get(groups, "x").await().indefinitely());
+  }
+
+  @Test
+  void policyAppliesAndALeftJoinKeepsTheRecord() {
+    app.requireKeys().onFailure(FailurePolicy.deadLetter(DEAD.name()));
+    var table = app.table(OTHER);
+    var in = app.stream(IN);
+    in.filter(value -> value.startsWith("n")).keyBy("by", MissingKeyTest::keyOf, Codec.string());
+    in.filter("joined"::equals).join(table, (_, row) -> row).to(OUT);
+    in.filter("counted"::equals).aggregate("counts", Aggregate.count());
+    in.filter("kept"::equals).leftJoin(table, (value, _) -> value).to(OUT);
+    var driver = TestDriver.start(app, Instant.EPOCH, 1);
+
+    driver.send(IN.record("k", "none"));
+    List.of("joined", "counted", "kept").forEach(value -> driver.send(IN.record(null, value)));
+    driver.send(OTHER.record(null, "row"));
+
+    assertEquals(List.of("none", "joined", "counted", "row"), values(driver.take(DEAD)));
+    assertEquals(List.of("kept"), values(driver.take(OUT)));
+    assertEquals(4, driver.status().tasks().stream().mapToLong(StreamsStatus.Task::skipped).sum());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.client.Topic;
 import io.gofka.common.http.Variables;
 import io.gofka.streams.Streams;
+import io.gofka.streams.operator.Times;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -55,8 +56,8 @@ class TimeSettingsTest {
   }
 
   @Test
-  void writerIsAwaitedForAnHourByDefault() {
-    assertEquals(3_600_000, TimeSettings.DEFAULT.writerWaitMs());
+  void writerIsAwaitedWithoutLimitByDefault() {
+    assertEquals(Times.FOREVER_MS, TimeSettings.DEFAULT.writerWaitMs());
   }
 
   @ParameterizedTest

@@ -68,7 +68,7 @@ class StreamsPageIT {
   void stoppedApplicationShowsItsCauseAndItsDroppedRecords() {
     Topic<String, String> visits = Topic.ofStrings("visits");
     Streams app = Streams.named("site").idleAfter(Duration.ofDays(36_500));
-    app.requireKeys().onFailure(FailurePolicy.deadLetter("visits.dead").retries(0));
+    app.onFailure(FailurePolicy.deadLetter("visits.dead").retries(0));
     app.stream(visits)
         .grace(Duration.ofSeconds(5))
         .aggregate("hourly", Windows.tumbling(Duration.ofHours(1)), Aggregate.count());

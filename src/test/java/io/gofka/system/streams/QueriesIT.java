@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Position;
@@ -178,6 +179,7 @@ class QueriesIT {
   @Test
   void applicationWithDotsInItsNameFiresWallClockTimersExpiresRowsAndIsReset() {
     describe("com.example.shop");
+    app.onFailure(FailurePolicy.skip().retries(0)); // Records without a key only raise the time.
     Table<String, String> rows = app.table(orders, Duration.ofMinutes(1));
     app.streamWithTombstones(names)
         .process(

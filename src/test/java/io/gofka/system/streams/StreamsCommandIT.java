@@ -102,6 +102,12 @@ class StreamsCommandIT {
       await(kafka.send(visits.record("home", "2020-01-01T08:00:00Z")));
       try (RunningStreams running = app.on(kafka).start()) {
         await(running.ready());
+        Await.until(
+            "the command says why the day is open, and names both remedies",
+            () ->
+                gofka(0, "streams daily")
+                    .matches(
+                        "(?s).*last window waits for a record.*idleAfter.*streams complete daily.*"));
         String command = "streams complete daily --yes --until ";
         assertTrue(gofka(2, command + "2020-01-32").contains("--until takes now, an age"));
         assertTrue(gofka(1, command + "2920-01-02").contains("between 1970 and now"));

@@ -9,23 +9,22 @@ import io.gofka.streams.operator.Times;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class TopicClocksTest {
+class TopicTimesTest {
   private static final long DAY_MS = 86_400_000;
   private static final TopicPartition IN = new TopicPartition("in", 0);
 
-  private final TopicClocks clocks = new TopicClocks(Set.of("untimed"));
+  private final TopicTimes times = new TopicTimes();
   private final Map<TopicPartition, InputOffset> committed =
       new HashMap<>(Map.of(IN, new InputOffset(1, DAY_MS, false)));
   private long nowMs;
 
   @Test
-  void timestampCountsAfter150SecondsAndTimeRunsOnFromIt() {
+  void timestampCountsAfter150SecondsAndTimeStandsThere() {
     assertEquals(Times.NONE, timeAfter(150));
     assertEquals(DAY_MS, timeAfter(1));
-    assertEquals(DAY_MS + 7_000, timeAfter(7));
+    assertEquals(DAY_MS, timeAfter(3_600));
   }
 
   @Test
@@ -37,16 +36,23 @@ class TopicClocksTest {
   }
 
   @Test
-  void instanceThatHasMissedATimestampLearnsItFromAQuietPartition() {
-    timeAfter(200);
-    nowMs += 600_000;
-    committed.put(IN, new InputOffset(2, 9 * DAY_MS, true));
+  void timestampAfterAPauseCountsAfter150SecondsToo() {
+    timeAfter(600);
+    committed.put(IN, new InputOffset(2, DAY_MS + 600_000, false));
 
-    assertEquals(9 * DAY_MS, timeAfter(1));
+    assertEquals(DAY_MS, timeAfter(150));
+    assertEquals(DAY_MS + 600_000, timeAfter(1));
   }
 
   @Test
-  void answerThatIsMuchOlderThanTheClocksMovesNoTime() {
+  void timeThatComesFromNoRecordIsNotFollowed() {
+    committed.put(new TopicPartition("in", 1), new InputOffset(0, 9 * DAY_MS, true));
+
+    assertEquals(DAY_MS, timeAfter(200));
+  }
+
+  @Test
+  void answerThatIsMuchOlderThanTheTimesMovesNoTime() {
     Streams app = Streams.named("app");
     app.stream(Topic.ofStrings("in")).grace(Duration.ZERO).sorted("sorted");
     var task = new OwnedTask(app);
@@ -54,7 +60,9 @@ class TopicClocksTest {
       task.pass(1_000);
       task.fetch("in");
     }
-    task.task.onClocks(new TopicClocks.Snapshot(Map.of("in", 7L), 0, task.now().nowMs() + 60_000));
+    task.task.onTopicTimes(
+        new TopicTimes.Snapshot(
+            Map.of("in", new TopicTimes.OfTopic(7, 7, 0)), task.now().nowMs() + 60_000));
     task.fetch("in");
     assertEquals(-1, task.timeMs());
 
@@ -64,17 +72,17 @@ class TopicClocksTest {
   }
 
   @Test
-  void liveTopicThatLeadsOnlyToOutputsDoesNotMoveAQuietTopic() {
-    committed.put(new TopicPartition("untimed", 0), new InputOffset(1, 30 * DAY_MS, false));
+  void liveTopicDoesNotMoveAQuietTopic() {
+    committed.put(new TopicPartition("live", 0), new InputOffset(1, 30 * DAY_MS, false));
 
-    assertEquals(DAY_MS + 49_000, timeAfter(200));
+    assertEquals(DAY_MS, timeAfter(3_600));
   }
 
   private long timeAfter(int seconds) {
     long timeMs = Times.NONE;
     for (int second = 0; second < seconds; second++) {
       nowMs += 1_000;
-      timeMs = clocks.onOffsets(committed, new Now(nowMs, 30 * DAY_MS + nowMs)).timeMs("in");
+      timeMs = times.onOffsets(committed, new Now(nowMs, 30 * DAY_MS + nowMs)).of("in").delayedMs();
     }
     return timeMs;
   }

@@ -21,5 +21,5 @@ public record ProxySettings(int maxBytes, int maxRecords, boolean confluentKeys)
   public static final int DEFAULT_MAX_RECORDS = 200_000;
 
   public static final ProxySettings DEFAULT =
-      new ProxySettings(DEFAULT_MAX_BYTES, DEFAULT_MAX_RECORDS, false);
+      new ProxySettings(DEFAULT_MAX_BYTES, DEFAULT_MAX_RECORDS, true);
 }

@@ -28,10 +28,10 @@ public final class RestProxyKeys {
 
   private static final ConfigKey<Boolean> CONFLUENT_KEYS =
       KEYS.add(
-          ofSwitch(ProxySettings.CONFLUENT_KEYS, "false"),
+          ofSwitch(ProxySettings.CONFLUENT_KEYS, "true"),
           "Whether the REST Proxy stores JSON keys as Confluent's REST Proxy does: without spaces,"
-              + " and with its spelling of numbers and escapes. Then keys keep their partitions after"
-              + " a move. Otherwise a key is stored byte for byte. Give all nodes the same value.");
+              + " and with its spelling of numbers and escapes. So a key's partition doesn't depend on the"
+              + " sender's JSON library. Otherwise a key is stored byte for byte. Give all nodes the same value.");
 
   private RestProxyKeys() {}
 

@@ -42,14 +42,14 @@ class ProxyBodyTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("values")
-  void jsonKeepsItsBytes(String json) {
+  void jsonKeepsItsBytesAlsoInKeysIfTheSettingIsOff(String json) {
     String body =
         "\uFEFF{\"records\":[{\"key\":@,\"value\":@},{\"key\" : @ ,\"value\":\n\t@\n}],\"key_schema\":null}"
             .replace("@", json);
 
     assertEquals(
         Collections.nCopies(4, json),
-        read(body.getBytes(UTF_8), Format.JSON, ProxySettings.DEFAULT).stream()
+        read(body.getBytes(UTF_8), Format.JSON, new ProxySettings(1 << 20, 2, false)).stream()
             .flatMap(entry -> Stream.of(entry.key(), entry.value()))
             .map(bytes -> new String(bytes, UTF_8))
             .toList());
@@ -121,7 +121,7 @@ class ProxyBodyTest {
 
   private static Entry withConfluentKeys(String json, Format format) {
     String body = "{\"records\":[{\"key\":@,\"value\":@}]}".replace("@", json);
-    return read(body.getBytes(UTF_8), format, new ProxySettings(1 << 20, 1, true)).get(0);
+    return read(body.getBytes(UTF_8), format, ProxySettings.DEFAULT).get(0);
   }
 
   /** The literal results notice if an upgrade of Jackson would move keys to other partitions. */
@@ -139,7 +139,7 @@ class ProxyBodyTest {
       "a\\/b \\u0041 \\u000a \\u001f" | "a/b A \\n \\u001F"
       {"🐞":"🐞 \\ud800"}            | {"\\uD83D\\uDC1E":"\\uD83D\\uDC1E \\uD800"}
       """)
-  void settingGivesKeysTheFormOfConfluentsProxy(String sent, String stored) throws IOException {
+  void keysGetTheFormOfConfluentsProxy(String sent, String stored) throws IOException {
     var jackson = new ObjectMapper();
     Entry entry = withConfluentKeys(sent, Format.JSON);
 
@@ -150,7 +150,7 @@ class ProxyBodyTest {
   }
 
   @Test
-  void settingLeavesOtherKeysAloneAndRefusesWhatHasNoSuchForm() {
+  void otherKeysStayAndWhatHasNoSuchFormIsRefused() {
     assertNull(withConfluentKeys("null", Format.JSON).key());
     assertEquals("[ ]", new String(withConfluentKeys("\"WyBd\"", Format.BINARY).key(), UTF_8));
     for (String key : List.of("9".repeat(5_000), "[" + " ".repeat(ConfluentJson.MAX_BYTES) + "]")) {

@@ -1,7 +1,6 @@
 package io.gofka.cli.kubernetes;
 
 import io.gofka.common.SettingValues;
-import io.gofka.node.config.Durations;
 import io.gofka.tools.admin.Retention;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -42,13 +41,6 @@ final class Rollback {
     return Retention.ofBroker(
         name ->
             Optional.ofNullable(settings.getValue("kafka." + name))
-                .map(value -> plain(name, value.toString())));
-  }
-
-  /** As a node reads the value in its file. */
-  private static String plain(String name, String value) {
-    return SettingValues.isTime(name)
-        ? Durations.withUnit(value).map(String::valueOf).orElse(value)
-        : SettingValues.parse(name, value);
+                .map(value -> SettingValues.parse(name, value.toString())));
   }
 }

@@ -1,12 +1,10 @@
 package io.gofka.node.config;
 
 import io.gofka.common.Units;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The durations in a node's configuration: the forms of {@link Units}, or a number of ms. */
-public final class Durations {
+final class Durations {
   static final String TEXT = "a duration such as 250ms, 5s, 10m, 2h or 7d, or a number of ms";
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
@@ -21,12 +19,8 @@ public final class Durations {
   static long parseMs(String text) {
     return hasNoUnit(text)
         ? Long.parseLong(text.strip())
-        : withUnit(text).orElseThrow(() -> new IllegalArgumentException("not a duration: " + text));
-  }
-
-  /** In ms. A node's configuration also takes a capital M for minutes. */
-  public static Optional<Long> withUnit(String text) {
-    return Units.durationMs(text.toLowerCase(Locale.ROOT));
+        : Units.durationMs(text)
+            .orElseThrow(() -> new IllegalArgumentException("not a duration: " + text));
   }
 
   /** Whether the text is a bare number, which means ms. */

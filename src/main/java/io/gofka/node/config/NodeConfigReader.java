@@ -134,7 +134,6 @@ public final class NodeConfigReader {
       try {
         Setting setting = SettingCheck.plain(written);
         understood.put(setting.key(), setting);
-        SettingCheck.noteOnMonths(written).ifPresent(notes::add);
         mistake = SettingCheck.check(setting);
       } catch (IllegalArgumentException unclear) {
         boolean secret = written.key().matches(".*(password|secret|keystore\\.key|jaas).*");

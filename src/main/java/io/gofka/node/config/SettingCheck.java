@@ -2,7 +2,6 @@ package io.gofka.node.config;
 
 import io.gofka.common.SettingValues;
 import io.gofka.common.SimilarName;
-import io.gofka.common.Units;
 import io.gofka.node.config.file.FileText;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigError;
@@ -60,23 +59,6 @@ public final class SettingCheck {
     return kafkaKey(setting.key()).map(key -> setting.withValue(plain(key, value))).orElse(setting);
   }
 
-  /** A capital M means minutes here, but its author has probably meant months. */
-  static Optional<String> noteOnMonths(Setting written) {
-    String key = written.key();
-    return Durations.withUnit(written.value())
-        .filter(ms -> SettingValues.isTime(key) && Units.durationMs(written.value()).isEmpty())
-        .map(
-            ms ->
-                "%s is %s, which means %s, not months.%s Write days, as in 180d, or a small m for minutes."
-                    .formatted(
-                        key,
-                        written.value().strip(),
-                        SettingValues.inWords(key, ms.toString()),
-                        key.contains("retention")
-                            ? " Older data is deleted soon after the start."
-                            : ""));
-  }
-
   /** The value in Kafka's form. */
   private static String plain(ConfigKey<?> key, String value) {
     if (key.type() == ConfigType.BOOLEAN) {
@@ -89,9 +71,7 @@ public final class SettingCheck {
     if (key.name().equals("advertised.listeners") && value.contains("://:")) {
       return value.replaceAll("://:(?=\\d+\\s*(,|$))", "://" + hostName() + ":");
     }
-    return SettingValues.isTime(key.name())
-        ? Durations.withUnit(value).map(String::valueOf).orElse(value)
-        : SettingValues.parse(key.name(), value);
+    return SettingValues.parse(key.name(), value);
   }
 
   /** What Kafka advertises for a listener without a host. */

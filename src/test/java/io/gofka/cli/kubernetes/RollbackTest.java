@@ -19,7 +19,7 @@ class RollbackTest {
           """
           retention.hours=720        | retention.hours=24      | retention.ms from 30d to 1d
           retention.ms=-1            |                         | retention.ms from -1 to 7d
-          retention.ms=2592000000    | retention.ms="6M"       | retention.ms from 30d to 6m
+          retention.ms=2592000000    | retention.ms="6m"       | retention.ms from 30d to 6m
                                      | retention.bytes="1GiB"  | retention.bytes from -1 to 1GiB
           cleanup.policy=["compact"] |                         | cleanup.policy from compact to delete
           """)

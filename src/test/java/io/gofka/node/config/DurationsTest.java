@@ -13,7 +13,6 @@ class DurationsTest {
     "250ms,250",
     "5s,5000",
     "10m,600000",
-    "10M,600000",
     "1w,604800000",
     "2h,7200000",
     "7d,604800000",
@@ -52,6 +51,7 @@ class DurationsTest {
         "5ss",
         "1,5s",
         "5 months",
+        "10M",
         "5 5"
       })
   void whatIsNoDurationIsRefused(String text) {

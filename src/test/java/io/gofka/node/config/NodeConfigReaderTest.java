@@ -43,17 +43,6 @@ class NodeConfigReaderTest {
   @TempDir private Path folder;
 
   @Test
-  void capitalMIsSpelledOutAsMinutes() {
-    NodeConfig config =
-        NodeConfigReader.read(
-            Optional.empty(), Map.of("KAFKA_LOG_RETENTION_MS", "6M", "KAFKA_LOG_ROLL_MS", "6m"));
-    assertEquals(
-        List.of(
-            "kafka.log.retention.ms is 6M, which means 6 minutes, not months. Older data is deleted soon after the start. Write days, as in 180d, or a small m for minutes."),
-        config.notes());
-  }
-
-  @Test
   void nothingSetMeansASingleNodeForThisMachineOnly() {
     NodeConfig config = NodeConfigReader.read(Optional.empty(), Map.of());
     assertEquals("gofka-1", config.server().nodeId());
@@ -312,6 +301,7 @@ class NodeConfigReaderTest {
           kafka.advertised.listeners: B://h:1  | an address whose name is one of those in listeners: PLAINTEXT
           kafka.log.cleanup.policy: shred      | of compact and delete
           kafka.message.max.bytes: 1M          | a whole number (32 bits), at least 0; a size may have a unit such as KiB
+          kafka.log.retention.ms: 6M           | a whole number (64 bits), at least 1, or -1 for no limit; a duration may have the units
           kafka.log.retention.ms: 0            | at least 1, or -1 for no limit
           kafka.queued.max.request.bytes: 9    | at least socket.request.max.bytes, which is
           kafka.group.max.session.timeout.ms: 5 | at least group.min.session.timeout.ms, which is 6000

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -131,7 +130,7 @@ record Selection(
   }
 
   private static Position time(String name, String text) {
-    Optional<Long> ageMs = Units.durationMs(text.toLowerCase(Locale.ROOT));
+    Optional<Long> ageMs = Units.durationMs(text);
     if (ageMs.isPresent()) {
       return Position.ago(Duration.ofMillis(ageMs.get()));
     }

@@ -85,6 +85,6 @@ class SelectionTest {
   void agesHaveTheFormsOfAllDurations() {
     assertEquals(Position.ago(Duration.ofMinutes(90)), of("from=1h30m").from());
     assertEquals(Position.ago(Duration.ofDays(7)), of("until=1w").until());
-    assertEquals(Position.ago(Duration.ofMinutes(10)), of("from=10M").from());
+    assertThrows(IllegalArgumentException.class, () -> of("from=10M")); // It may mean months.
   }
 }

@@ -47,7 +47,7 @@ class ProtectedDefaultsTest {
     node.producer(Map.of()).send(new ProducerRecord<>("ledger", 0, 1_000L, "old", "old")).get();
     node.stop();
 
-    String refusal = node.with(RETENTION, "6M").refusedStart();
+    String refusal = node.with(RETENTION, "6m").refusedStart();
     assertTrue(refusal.contains("would change from unlimited to 6 minutes"), refusal);
     assertTrue(refusal.contains("unless the node starts with log.retention.ms=-1"), refusal);
 
@@ -57,9 +57,28 @@ class ProtectedDefaultsTest {
       assertEquals(Map.of(LEDGER, 1L), consumer.endOffsets(List.of(LEDGER)));
     }
     gofka("configs set broker all gofka.topic.policy.unprotected.pattern=ledger");
-    node.with(RETENTION, "6M").restart();
+    node.with(RETENTION, "6m").restart();
     gofka("configs unset broker all gofka.topic.policy.unprotected.pattern");
     node.restart();
+  }
+
+  @Test
+  void nodeThatStartsWithoutItsRetentionDeletesNothingOfAnUnprotectedTopic() throws Exception {
+    node.start();
+    gofka("topics create ledger --partitions 1");
+    node.producer(Map.of()).send(new ProducerRecord<>("ledger", 0, 1_000L, "old", "old")).get();
+    node.stop();
+
+    String refusal = node.without(RETENTION).refusedStart();
+    assertTrue(refusal.contains("doesn't set log.retention.ms, unlike at its last"), refusal);
+    assertTrue(refusal.contains("set log.retention.ms=604800000"), refusal);
+
+    node.with(RETENTION, -1).start();
+    try (var consumer = node.consumer(Map.of())) {
+      assertEquals(Map.of(LEDGER, 0L), consumer.beginningOffsets(List.of(LEDGER)));
+    }
+    node.with(RETENTION, 604_800_000).restart();
+    node.without(RETENTION).restart();
   }
 
   @Test

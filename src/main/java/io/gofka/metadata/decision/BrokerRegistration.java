@@ -2,7 +2,6 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.ProtectionRule;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterBroker;
@@ -53,8 +52,8 @@ public final class BrokerRegistration implements Steps<Registration> {
   /**
    * @throws ApiException INVALID_REGISTRATION when the id it is configured with belongs to another
    *     node, or the node has another id already, or lacks a bucket for tiered topics, or would
-   *     delete more of a protected topic; UNSUPPORTED_VERSION when it can't work with the cluster's
-   *     features
+   *     delete more of a topic than it may; UNSUPPORTED_VERSION when it can't work with the
+   *     cluster's features
    */
   @Override
   public Step<Registration> next(ClusterImage image, long index) {
@@ -63,11 +62,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     if (sweep.isEmpty()) {
       FeatureDecisions.checkSupported(image, command.nodeId(), command.features());
       checkBucket(image);
-      if (image
-          .overrides(ConfigResource.ALL_BROKERS)
-          .containsKey(ProtectionRule.PROTECTED_PATTERN)) {
-        TopicProtection.in(image).checkStart(id, command.features());
-      }
+      TopicProtection.in(image).checkStart(id, command.features());
       if (needsNewLeaderEpochs(image)) {
         sweep = Optional.of(new PartitionSweep(topicRules, newLeaderEpochs(id)));
         return next(image, index);

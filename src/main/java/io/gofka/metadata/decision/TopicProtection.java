@@ -37,6 +37,8 @@ import java.util.stream.Stream;
  * Keeps clients from deleting protected topics and their records, and brokers' files from
  * shortening their retention. The rule is only in the metadata, so that brokers and controllers
  * agree on it. A mirror isn't a client: a protected topic still follows its source.
+ *
+ * <p>Without any rule, it keeps a broker that lacks a setting from shortening a topic's retention.
  */
 public final class TopicProtection {
   /** The defaults of topics on a broker, before and after a change. */
@@ -53,6 +55,16 @@ public final class TopicProtection {
       }
       return values;
     }
+
+    /** With the other's values for what this file doesn't set. */
+    BrokerSettings completedFrom(BrokerSettings other) {
+      Map<String, String> completed = new HashMap<>(other.file);
+      if (!Collections.disjoint(file.keySet(), RETENTION_TIMES)) {
+        completed.keySet().removeAll(RETENTION_TIMES);
+      }
+      completed.putAll(file);
+      return new BrokerSettings(completed, dynamic);
+    }
   }
 
   /** A setting whose new value deletes more. */
@@ -67,6 +79,10 @@ public final class TopicProtection {
               risk.lost());
     }
   }
+
+  /** One setting in three units. */
+  private static final Set<String> RETENTION_TIMES =
+      Set.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
   private final ClusterImage image;
   private final ProtectionRule rule;
@@ -186,7 +202,8 @@ public final class TopicProtection {
   /**
    * Checks the file of a broker that registers, which it does before it opens a log. A registered
    * broker is compared with its former file, so brokers that already differ can restart. Any other
-   * broker is compared with the replicas of each topic.
+   * broker is compared with the replicas of each topic. Of a topic that isn't protected, the broker
+   * may delete more by a value that it sets, but not by a value that it lacks.
    *
    * @throws ApiException INVALID_REGISTRATION
    */
@@ -204,9 +221,18 @@ public final class TopicProtection {
     others.forEach(
         (other, ids) -> {
           var defaults = new Defaults(other.defaults(shared), starting.defaults(shared));
-          protectedTopics()
-              .filter(topic -> known.isPresent() || hasReplicaOn(topic, ids))
-              .forEach(topic -> checkInherited(topic.name(), defaults));
+          var lacking =
+              new Defaults(starting.completedFrom(other).defaults(shared), defaults.after());
+          for (TopicImage topic : image.topicsByName().values()) {
+            if (known.isEmpty() && !hasReplicaOn(topic, ids)) {
+              continue;
+            }
+            if (covers(topic.name())) {
+              checkInherited(topic.name(), defaults);
+            } else if (!lacking.before().equals(lacking.after())) {
+              checkLacking(topic.name(), lacking, known.isPresent());
+            }
+          }
         });
   }
 
@@ -230,6 +256,22 @@ public final class TopicProtection {
                   loss.get().before(),
                   loss.get().text());
       throw new ApiException(ErrorCode.INVALID_REGISTRATION, rule.refusal(topic, how));
+    }
+  }
+
+  private void checkLacking(String topic, Defaults defaults, boolean restarts) {
+    Optional<Loss> loss = loss(topic, defaults, own(topic));
+    if (loss.isPresent()) {
+      throw new ApiException(
+          ErrorCode.INVALID_REGISTRATION,
+          "This node doesn't set %1$s, unlike %2$s. That affects topic '%3$s': %4$s. Start the node with its configuration file, or with %1$s=%5$s. If you want the change, set %1$s=%6$s."
+              .formatted(
+                  TopicRisks.nameAtBrokers(loss.get().risk().setting()),
+                  restarts ? "at its last start" : "other brokers",
+                  topic,
+                  loss.get().text(),
+                  loss.get().before(),
+                  loss.get().after()));
     }
   }
 

@@ -183,13 +183,13 @@ class TopicProtectionTest {
       delimiter = '|',
       textBlock =
           """
-          log.retention.ms=-1        | num.partitions=2                  | segment.ms=9           | true
+          log.retention.ms=-1        | log.retention.hours=168           | segment.ms=9           | true
           log.retention.ms=-1        | log.retention.hours=-1            | segment.ms=9           | false
           num.partitions=2           | log.retention.minutes=6           | segment.ms=9           | true
           num.partitions=2           | log.retention.minutes=6           | retention.ms=1000      | false
           num.partitions=2           | log.retention.hours=169           | segment.ms=9           | false
           num.partitions=2           | log.retention.bytes=5             | retention.ms=-1        | true
-          log.cleanup.policy=compact | num.partitions=2                  | segment.ms=9           | true
+          log.cleanup.policy=compact | log.cleanup.policy=delete         | segment.ms=9           | true
           num.partitions=2           | log.cleanup.policy=compact,delete | segment.ms=9           | true
           num.partitions=2           | log.retention.ms=5                | cleanup.policy=compact | false
           num.partitions=2           | log.cleaner.delete.retention.ms=5 | cleanup.policy=compact | true
@@ -206,6 +206,40 @@ class TopicProtectionTest {
     }
     controller.ask(start(3, after));
     controller.ask(start(1, after));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          log.retention.ms=-1                        | num.partitions=2        | segment.ms=9           | true
+          log.retention.hours=720                    | log.retention.bytes=5   | segment.ms=9           | true
+          log.cleanup.policy=compact                 | num.partitions=2        | segment.ms=9           | true
+          log.cleaner.min.compaction.lag.ms=5        | num.partitions=2        | cleanup.policy=compact | true
+          log.retention.ms=-1                        | num.partitions=2        | retention.ms=-1        | false
+          log.retention.ms=-1                        | log.retention.hours=168 | segment.ms=9           | false
+          log.retention.hours=24                     | num.partitions=2        | segment.ms=9           | false
+          log.retention.hours=720 log.retention.ms=5 | log.retention.hours=1   | segment.ms=9           | false
+          """)
+  void withoutProtectionOnlyAMissingSettingMayNotDeleteMore(
+      String before, String after, String own, boolean isRefused) {
+    controller.ask(start(1, before));
+    given(TOPIC, own);
+    for (int broker : List.of(3, 1)) {
+      if (isRefused) {
+        controller.refused(INVALID_REGISTRATION, start(broker, after));
+      } else {
+        controller.ask(start(broker, after));
+      }
+    }
+  }
+
+  @Test
+  void settingMayMoveFromTheFilesToTheCluster() {
+    controller.ask(start(1, "log.retention.ms=-1"));
+    given(ALL_BROKERS, "log.retention.ms=-1");
+    controller.ask(start(1, "num.partitions=2"));
   }
 
   /** A recovery registers a broker that its metadata lacks, without features. */

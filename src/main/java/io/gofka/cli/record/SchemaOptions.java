@@ -4,11 +4,13 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
+import io.gofka.common.Clock;
 import io.gofka.common.internals.Contexts;
 import io.gofka.schema.Version;
 import io.gofka.tools.admin.Tools;
 import io.gofka.tools.input.LineSchemas;
 import io.gofka.tools.inspect.DataFormat;
+import io.gofka.tools.inspect.RecordSchemas;
 import io.gofka.tools.inspect.SchemaEncoder;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -104,13 +106,20 @@ final class SchemaOptions {
   /** Waits for the registry, if a schema is asked for. */
   LineSchemas find(
       ClientConnection connection, Tools tools, String topic, Consumer<String> warnings) {
+    var known =
+        new RecordSchemas(
+            () -> registry.find(connection, tools, true).map(Optional::orElseThrow),
+            Clock.SYSTEM,
+            connection.timeout().toMillis());
     return new LineSchemas(
-        encoder(connection, tools, topic, "key"),
-        encoder(connection, tools, topic, "value"),
-        () ->
-            RegistryOptions.await(hint(connection, tools, topic + "-value"))
-                .filter(hint -> !takesPlainJson(tools, topic))
-                .ifPresent(warnings));
+            encoder(connection, tools, topic, "key"),
+            encoder(connection, tools, topic, "value"),
+            () ->
+                RegistryOptions.await(hint(connection, tools, topic + "-value"))
+                    .filter(hint -> !takesPlainJson(tools, topic))
+                    .ifPresent(warnings))
+        .with(
+            (part, data, headers) -> RegistryOptions.await(known.json(topic, part, data, headers)));
   }
 
   /**

@@ -25,8 +25,10 @@
  *       name may be repeated.
  *   <li>{@code timestamp} is a time, local if it has no zone, or milliseconds since 1970. A number
  *       that seems to be seconds or microseconds is refused.
- *   <li>{@code keyJson} and {@code valueJson} count only with {@code --key-schema} and {@code
- *       --value-schema}, and {@code partition} only with {@code --keep-partitions}.
+ *   <li>{@code keyJson} and {@code valueJson} are sent only with {@code --key-schema} and {@code
+ *       --value-schema}. Otherwise a line is refused if its bytes say something else by the
+ *       registry.
+ *   <li>{@code partition} counts only with {@code --keep-partitions}.
  * </ul>
  */
 package io.gofka.cli.record;

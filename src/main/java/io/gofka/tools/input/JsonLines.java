@@ -1,5 +1,7 @@
 package io.gofka.tools.input;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
@@ -140,7 +142,7 @@ public record JsonLines(
     return missingValue.get() == MissingValue.EMPTY ? new byte[0] : null;
   }
 
-  /** Without a schema to encode by, the stored bytes count, and not the JSON beside them. */
+  /** Without a schema to encode by, the stored bytes are sent. */
   private byte[] part(
       Map<String, JsonSource> json, String name, DataFormat format, List<Header> headers)
       throws BadLineException {
@@ -152,12 +154,10 @@ public record JsonLines(
       throw new BadLineException(
           "has only %1$sJson: add --%1$s-schema to encode it".formatted(name));
     }
-    if (readable != null) {
-      warnings.accept(
-          "the bytes in %1$s are sent, and %1$sJson is not; if you have edited it, or this cluster has other schema ids, add --%1$s-schema"
-              .formatted(name));
-    }
     byte[] data = data(json, name, format);
+    if (readable != null) {
+      checkMeaning(name, data, readable, headers);
+    }
     if (data != null && schemas.encodes(name)) {
       boolean isEncoded =
           !DataFormat.isText(data) || SchemaIdHeader.of(name).valueIn(headers) != null;
@@ -169,6 +169,21 @@ public record JsonLines(
       return schemas.encode(name, data, Optional.empty(), null, headers);
     }
     return format == DataFormat.AUTO ? schemas.onPlain(name, data) : data;
+  }
+
+  /** Otherwise an edit would be lost, or another cluster's schema would misread the bytes. */
+  private void checkMeaning(String name, byte[] data, JsonSource readable, List<Header> headers)
+      throws BadLineException {
+    Optional<String> meant = schemas.meaning().json(name, data, headers);
+    if (meant.isEmpty()) {
+      warnings.accept(
+          "the bytes in %1$s are sent, and %1$sJson is not; if you have edited it, or this cluster has other schema ids, add --%1$s-schema"
+              .formatted(name));
+    } else if (!JsonEquality.holds(meant.get().getBytes(UTF_8), readable.json())) {
+      throw new BadLineException(
+          "the bytes in %1$s don't say what %1$sJson says: it was edited, or this cluster has other schema ids; add --%1$s-schema to send %1$sJson, or remove %1$sJson to send the bytes"
+              .formatted(name));
+    }
   }
 
   /**

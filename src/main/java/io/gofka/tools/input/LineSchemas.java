@@ -16,24 +16,33 @@ import java.util.stream.Stream;
 public final class LineSchemas {
   static final LineSchemas NONE = new LineSchemas(Optional.empty(), Optional.empty(), () -> {});
 
+  /** Tells what encoded data says in the topic's cluster; empty if that is unknown. May block. */
+  @FunctionalInterface
+  public interface Meaning {
+    Optional<String> json(String part, byte[] data, List<Header> headers);
+  }
+
   private final Optional<SchemaEncoder> key;
   private final Optional<SchemaEncoder> value;
   private final Runnable hint;
   private final Set<String> withoutId;
+  private final Meaning meaning;
   private boolean hasHinted;
 
   /**
    * @param hint is run for the first value that is a JSON object and is not encoded
    */
   public LineSchemas(Optional<SchemaEncoder> key, Optional<SchemaEncoder> value, Runnable hint) {
-    this(key, value, hint, Set.of());
+    this(key, value, hint, Set.of(), (_, _, _) -> Optional.empty());
   }
 
   private LineSchemas(
       Optional<SchemaEncoder> key,
       Optional<SchemaEncoder> value,
       Runnable hint,
-      Set<String> withoutId) {
+      Set<String> withoutId,
+      Meaning meaning) {
+    this.meaning = meaning;
     this.withoutId = withoutId;
     this.key = key;
     this.value = value;
@@ -46,7 +55,16 @@ public final class LineSchemas {
         key,
         value,
         hint,
-        Stream.of("key", "value").filter(rules::takesPlainJson).collect(Collectors.toSet()));
+        Stream.of("key", "value").filter(rules::takesPlainJson).collect(Collectors.toSet()),
+        meaning);
+  }
+
+  public LineSchemas with(Meaning known) {
+    return new LineSchemas(key, value, hint, withoutId, known);
+  }
+
+  Meaning meaning() {
+    return meaning;
   }
 
   /** Empty without a schema, and for a field that the schema lacks. */

@@ -138,6 +138,18 @@ public final class RecordSchemas {
     return trouble;
   }
 
+  /**
+   * What a key or value says by the schema of its id; empty if that can't be told. Never fails.
+   *
+   * @param part key or value
+   */
+  public Future<Optional<String>> json(
+      String topic, String part, byte[] data, List<Header> headers) {
+    return Candidate.of(topic, part, data, headers)
+        .map(found -> fetch(found).map(_ -> read(found).flatMap(SchemaText::json)))
+        .orElse(Future.succeededFuture(Optional.empty()));
+  }
+
   /** Whether {@link #fetch} would make no difference. */
   synchronized boolean isReady(Candidate data) {
     if (entry(data).isPresent() || clock.nowMs() < pausedUntilMs) {

@@ -113,7 +113,7 @@ class CommandLineIT {
             """
                 .formatted(from, to));
 
-    assertTrue(run.err().matches("Line 2: .*how.*\\s+.*valueJson is not; .*\\s+"), run.err());
+    assertTrue(run.err().matches("Line 2: .*how.*\\s+"), run.err());
     JsonObject line = new JsonObject(run.out().lines().toList().get(2));
     assertEquals(JsonObject.of("why", "late"), line.getJsonObject("valueJson"));
     assertEquals(from + "-value", line.getJsonObject("valueSchema").getString("subject"));

@@ -38,10 +38,11 @@
  *
  * <ul>
  *   <li>The source's quotas see the client id {@code gofka-mirror-NAME}.
- *   <li>Topics get the source's defaults for retention, cleanup, timestamps and message size. Not
- *       copied are {@code min.insync.replicas}, {@code unclean.leader.election.enable}, {@code
- *       gofka.durability}, {@code gofka.remote.upload.ms} and the throttled replicas. All settings
- *       of a stopped topic can be changed.
+ *   <li>Topics get the source's defaults for retention, cleanup, timestamps and message size. They
+ *       get its {@code min.insync.replicas}, {@code unclean.leader.election.enable} and {@code
+ *       gofka.durability} where these are stricter than this cluster's defaults, and the topic has
+ *       no value here. Not copied are {@code gofka.remote.upload.ms} and the throttled replicas.
+ *       All settings of a stopped topic can be changed.
  *   <li>After the first promotion, an ACL follows the source only if it covers a mirrored topic and
  *       no promoted topic.
  *   <li>After its wait, a promotion lets each replica fsync its log. A replica that is down delays

@@ -15,6 +15,7 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.mirror.plan.MirroredSettings;
 import io.gofka.mirror.plan.SourceView;
+import io.gofka.mirror.plan.StricterSettings;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.message.UpdateMirrorCommand;
@@ -96,7 +97,7 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
     return new UpdateMirrorCommand().mirror(restore.name()).mirrorVersion(restore.version());
   }
 
-  /** Unlike a mirrored topic, a restored topic keeps its settings about durability. */
+  /** Unlike a mirrored topic, a restored topic also keeps its own values that are less durable. */
   private List<MirroredConfig> configs(
       RestoredTopic topic, ClusterImage image, List<String> omitted) {
     var source = new SourceView.Settings(new HashMap<>(), new HashSet<>());
@@ -112,6 +113,9 @@ final class UpdateRestoreHandler implements ApiHandler<UpdateRestoreRequest> {
       }
     }
     TopicConfigs.KEYS.validate(overrides).forEach(error -> overrides.remove(error.key()));
+    int replicas = Math.min(topic.replicationFactor(), image.brokers().size());
+    StricterSettings.of(source.effective(), broker.config().get(), replicas)
+        .forEach(overrides::putIfAbsent);
     var taken = MirroredSettings.of(topic.name(), source, image, broker.config().get());
     taken.omitted().forEach(setting -> omitted.add(topic.name() + ": " + setting));
     overrides.putAll(taken.overrides());

@@ -15,6 +15,7 @@ import io.gofka.mirror.plan.MirrorSelection;
 import io.gofka.mirror.plan.MirroredSettings;
 import io.gofka.mirror.plan.SourceReader;
 import io.gofka.mirror.plan.SourceView;
+import io.gofka.mirror.plan.StricterSettings;
 import io.gofka.tools.admin.TopicListing;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,7 +113,7 @@ final class TopicCopies {
             });
     // Brokers may disagree. The next listing then differs, and the topic is read again.
     shapes.keySet().removeIf(it -> !unchanged.containsKey(it) && !view.topics().containsKey(it));
-    noteUnselected(listed, view);
+    noteUnselected(listed);
     return view.groups();
   }
 
@@ -159,17 +160,10 @@ final class TopicCopies {
     return view;
   }
 
-  private void noteUnselected(TopicListing listed, SourceView view) {
-    if (!view.leftOut().isEmpty()) {
-      onWarning.accept(
-          "Without --topics, these topics are left out: "
-              + String.join(", ", view.leftOut())
-              + ".");
-    }
+  private void noteUnselected(TopicListing listed) {
     unselected =
         listed.topics().keySet().stream()
-            .filter(it -> !selection.hasTopic(it) && !it.startsWith("__"))
-            .filter(it -> !view.leftOut().contains(it))
+            .filter(it -> !selection.hasTopic(it) && !MirrorSelection.isClustersOwn(it))
             .sorted()
             .toList();
   }
@@ -242,7 +236,11 @@ final class TopicCopies {
     Map<String, String> values = new HashMap<>(all.effective());
     values
         .keySet()
-        .removeIf(name -> !all.overridden().contains(name) && !MirroredSettings.takesDefault(name));
+        .removeIf(
+            name ->
+                !all.overridden().contains(name)
+                    && !MirroredSettings.takesDefault(name)
+                    && !StricterSettings.reads(name));
     return new SourceView.Settings(Map.copyOf(values), all.overridden());
   }
 

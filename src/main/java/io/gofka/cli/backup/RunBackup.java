@@ -65,7 +65,7 @@ final class RunBackup implements Callable<Integer> {
       names = "--topics",
       paramLabel = "REGEX",
       description =
-          "Copy the topics whose whole name matches. Default: all topics whose names don't begin with __, except the cluster's metrics.")
+          "Copy the topics whose whole name matches. Default: all topics except the cluster's own, such as its metrics.")
   private String topics = MirrorImage.DEFAULT_TOPICS;
 
   @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")

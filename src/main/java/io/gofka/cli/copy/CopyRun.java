@@ -11,7 +11,9 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewTopic;
 import io.gofka.common.Counts;
 import io.gofka.common.ErrorCode;
+import io.gofka.mirror.plan.StricterSettings;
 import io.gofka.tools.admin.Tools;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -90,6 +92,28 @@ final class CopyRun {
       throw exists(target.name());
     }
     connection.await(kafka.admin().ensureTopic(topic)); // Waits until the brokers know the topic.
+    if (!target.settings().atLeast().isEmpty()) {
+      keepStricterSettings();
+    }
+  }
+
+  /** Only the new topic tells which defaults it has got, and which settings its cluster knows. */
+  private void keepStricterSettings() {
+    var topic = ConfigResource.topic(target.name());
+    Map<String, String> inherited = new HashMap<>();
+    try {
+      connection
+          .await(kafka.admin().settings(topic))
+          .forEach((name, setting) -> setting.value().ifPresent(it -> inherited.put(name, it)));
+      inherited.keySet().removeAll(target.settings().first().keySet());
+      Map<String, String> stricter = StricterSettings.of(target.settings().atLeast(), inherited);
+      if (!stricter.isEmpty()) {
+        connection.await(kafka.admin().ensureSettings(topic, stricter));
+      }
+    } catch (GofkaException.AccessDenied denied) {
+      connection.warn(
+          "The target may be less durable than the source. To keep min.insync.replicas and the like, you need DescribeConfigs and AlterConfigs on it, or --config.");
+    }
   }
 
   static GofkaException exists(String topic) {

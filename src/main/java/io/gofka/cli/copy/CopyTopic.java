@@ -259,7 +259,7 @@ public final class CopyTopic implements Callable<Integer> {
 
   private CopyRun.Target existing(TopicDescription topic, Gofka target, String name) {
     int count = TopicLookup.find(there, target, name).partitions().size();
-    var none = new CopiedSettings(Map.of(), Map.of(), Set.of());
+    var none = new CopiedSettings(Map.of(), Map.of(), Set.of(), Map.of());
     return new CopyRun.Target(name, Optional.empty(), none, count == topic.partitions().size());
   }
 
@@ -291,7 +291,8 @@ public final class CopyTopic implements Callable<Integer> {
         CopiedSettings.of(
             known,
             SettingText.parseAll(settings, connection::mistake),
-            isElsewhere() ? Distance.OTHER_CLUSTER : near);
+            isElsewhere() ? Distance.OTHER_CLUSTER : near,
+            replicaCount);
     int count = partitions == null ? topic.partitions().size() : partitions;
     NewTopic creation = NewTopic.of(name, count).replicas(replicaCount);
     for (var setting : copied.first().entrySet()) {

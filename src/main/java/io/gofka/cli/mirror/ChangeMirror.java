@@ -38,7 +38,7 @@ abstract class ChangeMirror implements Callable<Integer> {
       names = "--topics",
       paramLabel = "REGEX",
       description =
-          "Copy the topics whose whole name matches. Default: all topics whose names don't begin with __, except the source's metrics.")
+          "Copy the topics whose whole name matches. Default: all topics except the source's own, such as its metrics.")
   private String topics;
 
   @Option(

@@ -58,7 +58,7 @@ final class RecoverRecords implements Callable<Integer> {
       names = "--topics",
       paramLabel = "REGEX",
       description =
-          "Compare the topics whose whole name matches, also if an earlier mirror has promoted them. Default: this mirror's promoted topics, except the internal topics of Streams and names that begin with __.")
+          "Compare the topics whose whole name matches, also if an earlier mirror has promoted them. Default: this mirror's promoted topics, except the internal topics of Streams.")
   private String topics;
 
   @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
@@ -157,7 +157,7 @@ final class RecoverRecords implements Callable<Integer> {
     Map<String, UUID> chosen = new TreeMap<>();
     for (String topic : atSource) {
       boolean isNamed = topic.equals(TopicImage.SCHEMAS) || named.matches(topic);
-      boolean isDefault = topics == null && !ManagedElsewhere.isApplicationTopic(topic, atSource);
+      boolean isDefault = topics == null && !ManagedElsewhere.isStreamsTopic(topic, atSource);
       if ((isNamed || isDefault)
           && isPromoted.getOrDefault(topic, isNamed)
           && here.topics().containsKey(topic)

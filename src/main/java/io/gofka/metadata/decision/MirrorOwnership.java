@@ -30,7 +30,7 @@ public final class MirrorOwnership {
 
   private MirrorOwnership() {}
 
-  /** Whether a topic's setting is about this cluster's replicas, and so is not copied. */
+  /** Whether a topic's setting is about this cluster's replicas, so that its value here stays. */
   public static boolean isLocal(String setting) {
     return LOCAL_SETTINGS.contains(setting);
   }

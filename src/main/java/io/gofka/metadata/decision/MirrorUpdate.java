@@ -155,10 +155,9 @@ final class MirrorUpdate {
             .numPartitions(creation.partitions())
             .replicationFactor(
                 (short) Math.min(creation.replicationFactor(), image.brokers().size()));
-    copied(creation.configs())
-        .forEach(
-            (key, value) ->
-                wanted.configs().add(new CreatableTopicConfig().name(key).value(value)));
+    for (MirroredConfig setting : creation.configs()) {
+      wanted.configs().add(new CreatableTopicConfig().name(setting.key()).value(setting.value()));
+    }
     add(topics.createOne(image, wanted));
     UUID id = image.topicsByName().get(name).id();
     put(
@@ -184,22 +183,16 @@ final class MirrorUpdate {
     requireState(topic, State.COPYING);
     ConfigResource resource = ConfigResource.topic(local(topic).name());
     Map<String, String> overrides = new TreeMap<>(image.overrides(resource));
-    overrides.putAll(copied(wanted.configs()));
+    for (MirroredConfig setting : wanted.configs()) {
+      if (MirrorOwnership.isLocal(setting.key())) {
+        // A user may have chosen a value since the sender looked.
+        overrides.putIfAbsent(setting.key(), setting.value());
+      } else {
+        overrides.put(setting.key(), setting.value());
+      }
+    }
     overrides.values().removeIf(Objects::isNull);
     add(configs.decide(image, new Alteration.Replacement(resource, overrides)));
-  }
-
-  private Map<String, String> copied(List<MirroredConfig> settings) {
-    boolean isRestore = MirrorDecisions.existing(image, command.mirror()).isRestore();
-    Map<String, String> copied = new TreeMap<>();
-    for (MirroredConfig setting : settings) {
-      if (MirrorOwnership.isLocal(setting.key()) && !isRestore) {
-        throw new ApiException(
-            ErrorCode.INVALID_CONFIG, setting.key() + " is not copied by mirrors");
-      }
-      copied.put(setting.key(), setting.value());
-    }
-    return copied;
   }
 
   /** A stopped topic keeps its first reason. */

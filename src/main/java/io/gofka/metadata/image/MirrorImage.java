@@ -36,8 +36,8 @@ public record MirrorImage(
   public static final long NO_THROTTLE = 0;
 
   /**
-   * All topics whose names don't begin with two underscores; the manager also leaves out the
-   * source's metrics.
+   * Stands for all topics except those that a cluster keeps about itself. The text is stored, and a
+   * manager of 0.5.0 applies it as a pattern.
    */
   public static final String DEFAULT_TOPICS = "_?([^_].*)?";
 

@@ -2,7 +2,6 @@ package io.gofka.mirror.plan;
 
 import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.common.GroupType;
-import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Words;
@@ -38,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -53,9 +51,6 @@ final class Comparison {
 
   /** The controller adds at most 10,000 at once. The next plans add the others. */
   private static final int MAX_NEW_PARTITIONS = 5_000;
-
-  /** Keeps the note on left-out topics within the length that the status shows. */
-  private static final int MAX_NAMES_CHARS = 750;
 
   private final MirrorImage mirror;
   private final MirrorSelection selection;
@@ -103,7 +98,6 @@ final class Comparison {
             source -> {
               copying.removeIf(topic -> !follow(topic, source));
               new TreeMap<>(source.topics()).forEach(this::maybeCreate);
-              reportLeftOut(source.leftOut());
               copyGroups(source);
               if (mirror.acls()) {
                 copyAcls(source.acls());
@@ -182,7 +176,18 @@ final class Comparison {
               if (!set.isEmpty() || !removed.isEmpty()) {
                 steps.add(new Step.SetSettings(name, here.id(), set, removed));
               }
+              // A step of its own: a controller of 0.5.0 refuses it.
+              Map<String, String> stricter =
+                  stricter(source, here.partitions().getFirst().replicationFactor());
+              stricter.keySet().removeAll(current.keySet());
+              if (!stricter.isEmpty()) {
+                steps.add(new Step.SetSettings(name, here.id(), stricter, Set.of()));
+              }
             });
+  }
+
+  private Map<String, String> stricter(SourceView.Settings source, int replicas) {
+    return StricterSettings.of(source.effective(), local.config(), replicas);
   }
 
   private MirroredSettings settings(String topic, SourceView.Settings source) {
@@ -226,42 +231,25 @@ final class Comparison {
     }
   }
 
-  private void reportLeftOut(List<String> topics) {
-    if (topics.isEmpty()) {
-      return;
-    }
-    StringJoiner names = new StringJoiner(", ");
-    int unnamed = 0;
-    for (String topic :
-        topics.stream().sorted(Comparator.comparing(MetricsTopics::contains)).toList()) {
-      if (names.length() + topic.length() <= MAX_NAMES_CHARS) {
-        names.add(topic);
-      } else {
-        unnamed++;
-      }
-    }
-    String sentences = "Not copied by default: %s%s. To copy all topics, run `%s`.";
-    report(
-        Kind.TOPICS_LEFT_OUT,
-        "",
-        sentences,
-        names,
-        Words.andMore(unnamed),
-        ShellCommand.of("gofka mirror set %s --topics '.*'", mirror.name()));
-  }
-
   /** Never without its settings: the default retention could delete what the source keeps. */
   private void create(String name, SourceView.Topic there) {
     int replicas = Math.max(1, Math.min(there.replicas(), image.brokers().size()));
     int partitions = Math.min(there.partitions(), MAX_NEW_PARTITIONS);
     readOfTopic(there.settings(), name, "The settings of topic")
-        .map(source -> settings(name, source).overrides())
+        .map(source -> firstOverrides(name, source, replicas))
         .map(set -> new Step.CreateTopic(name, there.id(), partitions, replicas, set))
         .ifPresent(
             step -> {
               steps.add(step);
               created.add(name);
             });
+  }
+
+  private Map<String, String> firstOverrides(
+      String name, SourceView.Settings source, int replicas) {
+    Map<String, String> overrides = new TreeMap<>(settings(name, source).overrides());
+    overrides.putAll(stricter(source, replicas));
+    return overrides;
   }
 
   /**

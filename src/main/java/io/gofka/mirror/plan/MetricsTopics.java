@@ -17,6 +17,7 @@ public final class MetricsTopics {
           "_confluent-monitoring",
           "_confluent-controlcenter",
           "_confluent_balancer_",
+          "__confluent.support.metrics",
           "__CruiseControlMetrics",
           "__KafkaCruiseControl",
           "strimzi.cruisecontrol.",

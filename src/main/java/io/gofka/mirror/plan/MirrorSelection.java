@@ -23,21 +23,18 @@ public final class MirrorSelection {
   }
 
   public boolean hasTopic(String name) {
-    return isSelectable(name)
-        && topics.matches(name)
-        && !(hasDefaultPattern() && MetricsTopics.contains(name));
+    boolean isDefault = mirror.topics().equals(MirrorImage.DEFAULT_TOPICS);
+    return isSelectable(name) && (isDefault ? !isClustersOwn(name) : topics.matches(name));
   }
 
-  /** Whether nobody has chosen to leave the topic out, and it isn't Apache Kafka's own. */
-  boolean isLeftOutByDefault(String name) {
-    return hasDefaultPattern()
-        && isSelectable(name)
-        && !hasTopic(name)
-        && !name.equals(REMOTE_LOG_METADATA);
-  }
-
-  private boolean hasDefaultPattern() {
-    return mirror.topics().equals(MirrorImage.DEFAULT_TOPICS);
+  /**
+   * Whether the topic is known to be about the cluster itself. A leading {@code __} doesn't prove
+   * that: Kafka Connect's offsets often have such a name.
+   */
+  public static boolean isClustersOwn(String name) {
+    return TopicImage.isInternal(name)
+        || name.equals(REMOTE_LOG_METADATA)
+        || MetricsTopics.contains(name);
   }
 
   /** No pattern selects the state of the source's coordinators. */

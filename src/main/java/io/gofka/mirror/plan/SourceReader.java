@@ -37,7 +37,6 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Reads the source of one version of a mirror. Its results never fail: what can't be read, within
@@ -208,7 +207,6 @@ public final class SourceReader {
                                 it,
                                 groups,
                                 acls,
-                                leftOut(listed, image),
                                 otherChangelogs(listed, image),
                                 ShareGroupsView.NONE)));
   }
@@ -217,13 +215,6 @@ public final class SourceReader {
     return listed.topics().keySet().stream()
         .filter(TopicRoles::isChangelog)
         .filter(name -> !selection.hasTopic(name) && image.topic(name).isEmpty())
-        .sorted()
-        .toList();
-  }
-
-  private List<String> leftOut(TopicListing listed, ClusterImage image) {
-    return Stream.concat(listed.topics().keySet().stream(), listed.errors().keySet().stream())
-        .filter(name -> selection.isLeftOutByDefault(name) && image.mirrored(name).isEmpty())
         .sorted()
         .toList();
   }

@@ -15,7 +15,6 @@ import java.util.UUID;
  * @param topics by name, at least the selected and the mirrored ones. A mirrored topic that is
  *     missing has been deleted; one that the source hides, or on which its brokers disagree, is
  *     there as a failure.
- * @param leftOut the topics that only the default selection leaves out, sorted
  * @param otherChangelogs the changelogs of Streams that the mirror doesn't select
  */
 public record SourceView(
@@ -23,7 +22,6 @@ public record SourceView(
     Map<String, Listing<Topic>> topics,
     Listing<Map<String, GroupView>> groups,
     Listing<List<Acl>> acls,
-    List<String> leftOut,
     List<String> otherChangelogs,
     ShareGroupsView shareGroups) {
   public SourceView(
@@ -31,11 +29,11 @@ public record SourceView(
       Map<String, Listing<Topic>> topics,
       Listing<Map<String, GroupView>> groups,
       Listing<List<Acl>> acls) {
-    this(clusterId, topics, groups, acls, List.of(), List.of(), ShareGroupsView.NONE);
+    this(clusterId, topics, groups, acls, List.of(), ShareGroupsView.NONE);
   }
 
   SourceView with(ShareGroupsView shares) {
-    return new SourceView(clusterId, topics, groups, acls, leftOut, otherChangelogs, shares);
+    return new SourceView(clusterId, topics, groups, acls, otherChangelogs, shares);
   }
 
   /**

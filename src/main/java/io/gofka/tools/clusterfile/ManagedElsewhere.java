@@ -68,8 +68,12 @@ public final class ManagedElsewhere {
    * @param topics must have the topic's {@link StreamsTopics#markersByEnding} that exist
    */
   public static boolean isApplicationTopic(String topic, Collection<String> topics) {
-    return topic.startsWith("__")
-        || StreamsTopics.hasTypicalEnding(topic)
+    return topic.startsWith("__") || isStreamsTopic(topic, topics);
+  }
+
+  /** The same for Streams applications alone. */
+  public static boolean isStreamsTopic(String topic, Collection<String> topics) {
+    return StreamsTopics.hasTypicalEnding(topic)
         || StreamsTopics.markersByEnding(topic).stream().anyMatch(topics::contains);
   }
 

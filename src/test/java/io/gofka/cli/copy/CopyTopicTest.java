@@ -25,7 +25,8 @@ class CopyTopicTest {
   static final TestNode HERE = TestNode.inMemory().with("kafka.log.retention.ms", -1);
 
   @RegisterExtension
-  static final TestNode THERE = TestNode.inMemory().with("kafka.log.retention.hours", 1);
+  static final TestNode THERE =
+      TestNode.inMemory().with("kafka.log.retention.hours", 1).with("kafka.gofka.durability", "os");
 
   private static String gofka(int exitCode, String arguments) {
     CommandLineCalls command = new CommandLineCalls();
@@ -97,7 +98,7 @@ class CopyTopicTest {
 
   @Test
   void anotherClusterGetsRecordsSettingsAndTheSourcesDefaultRetention() throws Exception {
-    fill("orders", " -c segment.ms=1d -c gofka.durability=fsync");
+    fill("orders", " -c segment.ms=1d -c gofka.remote.upload.ms=1h");
     gofka(
         0,
         "configs set topic orders message.timestamp.type=LogAppendTime message.timestamp.before.max.ms=1h");
@@ -105,11 +106,12 @@ class CopyTopicTest {
     assertTells(
         0,
         "topics copy orders --target-bootstrap " + THERE.address(),
-        "left out: gofka.durability.");
+        "left out: gofka.remote.upload.ms.");
 
     assertEquals(contents(HERE, "orders"), contents(THERE, "orders"));
     assertEquals("86400000", setting(THERE, "orders", "segment.ms"));
     assertEquals("-1", setting(THERE, "orders", "retention.ms"));
+    assertEquals("fsync", setting(THERE, "orders", "gofka.durability"));
     assertEquals("LogAppendTime", setting(THERE, "orders", "message.timestamp.type"));
   }
 

@@ -123,7 +123,6 @@ class MirrorUpdateTest {
             ErrorCode.TOPIC_ALREADY_EXISTS,
             POLICY_VIOLATION,
             INVALID_REQUEST,
-            ErrorCode.INVALID_CONFIG,
             ErrorCode.INVALID_CONFIG),
         controller.errors(
             update()
@@ -134,7 +133,6 @@ class MirrorUpdateTest {
                         creation("__consumer_offsets"),
                         creation("a").partitions(-1),
                         creation("b").configs(setting("retention.ms", "x")),
-                        creation("c").configs(setting("min.insync.replicas", "2")),
                         creation("good")))));
     assertEquals(Set.of("local", "orders", "good"), controller.image.topicsByName().keySet());
     controller.refused(POLICY_VIOLATION, grow(Integer.MAX_VALUE));
@@ -156,11 +154,15 @@ class MirrorUpdateTest {
     assertEquals(
         ErrorCode.NONE, clientSets(Map.of("retention.ms", "-1", "min.insync.replicas", "2")));
     var differences =
-        List.of(setting("retention.bytes", "9").get(0), setting("retention.ms", null).get(0));
+        List.of(
+            setting("retention.bytes", "9").get(0),
+            setting("retention.ms", null).get(0),
+            setting("min.insync.replicas", "3").get(0),
+            setting("gofka.durability", "fsync").get(0));
     var settings = List.of(new MirroredSettings().topicId(id).configs(differences));
     controller.done(update().settings(settings));
     assertEquals(
-        Map.of("retention.bytes", "9", "min.insync.replicas", "2"),
+        Map.of("retention.bytes", "9", "min.insync.replicas", "2", "gofka.durability", "fsync"),
         controller.image.overrides(ORDERS));
     controller.done(stop(StopReason.DELETED, 0));
     assertEquals(ErrorCode.NONE, clientSets(Map.of("retention.ms", "-1")));

@@ -132,7 +132,9 @@ class MirrorPlanTest {
             "retention.bytes",
             "-1",
             "segment.ms",
-            "1000");
+            "1000",
+            "min.insync.replicas",
+            "3");
     assertEquals(List.of(new Step.CreateTopic("orders", id, 6, 2, wanted)), steps());
     both.carryOut(both.plan());
     assertEquals(new MirrorPlan(1, List.of(), List.of(), OptionalInt.of(0)), both.plan());
@@ -142,7 +144,7 @@ class MirrorPlanTest {
   void patternsMatchWholeNamesAndNeverInternalTopics() {
     List.of("_", "__x", "__consumer_offsets", "_schemas", "a", "a__b", "ab")
         .forEach(name -> both.atSource(name, 1));
-    assertEquals(List.of("_", "_schemas", "a", "a__b", "ab"), created());
+    assertEquals(List.of("_", "__x", "_schemas", "a", "a__b", "ab"), created());
     both.select("__.*|a", "", ".*", false);
     assertEquals(List.of("__x", "a"), created());
     both.select("[[:alpha:]]+", "a", ".*", false);
@@ -173,6 +175,22 @@ class MirrorPlanTest {
             new Step.AddPartitions("orders", id, 3),
             new Step.SetSettings("orders", id, Map.of("retention.ms", "5"), Set.of("segment.ms"))),
         steps());
+  }
+
+  @Test
+  void stricterMinimumOfTheSourceArrivesLaterTooUnlessTheTopicHasItsOwnHere() {
+    both.mirrored("orders", 1);
+    both.atSource("orders", 1, "min.insync.replicas=3");
+    var stricter = Map.of("min.insync.replicas", "3");
+    assertEquals(
+        List.of(new Step.SetSettings("orders", both.id("orders"), stricter, Set.of())), steps());
+    both.carryOut(both.plan());
+
+    both.atSource("orders", 1, "min.insync.replicas=1");
+    assertEquals(List.of(), steps());
+    both.atSource("orders", 1, "min.insync.replicas=3");
+    both.setHere("orders", "min.insync.replicas", Optional.of("2"));
+    assertEquals(List.of(), steps());
   }
 
   @Test

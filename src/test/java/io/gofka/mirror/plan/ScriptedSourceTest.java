@@ -121,15 +121,12 @@ class ScriptedSourceTest {
   }
 
   @Test
-  void topicsThatOnlyTheDefaultLeavesOutAreNamed() {
-    List.of("__connect-offsets", "__remote_log_metadata", "_confluent-metrics")
+  void onlyTheSourcesOwnTopicsAreLeftOut() {
+    List.of("__connect-offsets", "__remote_log_metadata", "__strimzi_canary", "_confluent-metrics")
         .forEach(name -> nodes.create(name, 1));
+    Set<String> selected = read().value().orElseThrow().topics().keySet();
     assertEquals(
-        List.of(
-            "Not copied by default: __connect-offsets, _confluent-metrics. To copy all topics, run `gofka mirror set old --topics '.*'`."),
-        both.plan(read()).problems().stream().map(MirrorPlan.Problem::message).toList());
-    both.select(both.mirror().topics(), "__connect.*|_confluent.*", ".*", false);
-    assertEquals(List.of(), both.plan(read()).problems());
+        List.of("__connect-offsets"), selected.stream().filter(it -> it.startsWith("_")).toList());
   }
 
   @Test

@@ -109,7 +109,7 @@ final class TwoClusters {
                 "segment.ms",
                 "604800000",
                 "min.insync.replicas",
-                "2"));
+                "1"));
     Set<String> names = new HashSet<>();
     for (String override : overrides) {
       String[] parts = override.split("=", 2);
@@ -205,7 +205,6 @@ final class TwoClusters {
             Map.copyOf(topics),
             Listing.of(Map.copyOf(sourceGroups)),
             acls,
-            List.of(),
             otherChangelogs,
             shares));
   }

@@ -95,16 +95,14 @@ class UnusualSourcesIT {
   }
 
   @Test
-  void leftOutTopicsAreNamedAndMetricsDoNotHoldUpThePromotion() throws Exception {
+  void onlyMetricsAreLeftOutAndTheyDoNotHoldUpThePromotion() throws Exception {
     create(
         Map.of(), "orders", "__connect-offsets", "__debezium-heartbeat.shop", "_confluent-metrics");
-    String leftOut = "__connect-offsets, __debezium-heartbeat.shop, _confluent-metrics. ";
-    assertContains(leftOut, both.create("old"));
-    assertContains(leftOut, both.mirror("promote", "old", "--dry-run"));
-    assertContains(leftOut, both.mirror("promote", "old", "--dry-run", "--force"));
+    assertContains("copies 3 topics", both.create("old"));
+    assertEquals(3, both.awaitSame("__connect-offsets").size());
 
     both.mirror("set", "old", "--topics", ".*");
-    assertEquals(3, both.awaitSame("__connect-offsets").size());
+    both.awaitSame("_confluent-metrics");
     var promoted = CompletableFuture.supplyAsync(() -> both.mirror("promote", "old"));
     try (var reporter = source.producer(Map.of("linger.ms", "200"))) {
       while (!promoted.isDone()) {

@@ -23,10 +23,8 @@ kafka:
   # Where clients connect. PLAINTEXT://0.0.0.0:9092 accepts clients from other machines.
   #listeners: PLAINTEXT://127.0.0.1:9092
 
-  # Partitions and replicas of new topics. In a cluster of three: 3 replicas, 2 of them in sync.
+  # Partitions of new topics.
   #num.partitions: 1
-  #default.replication.factor: 1
-  #min.insync.replicas: 1
 
   # Whether a topic is created when a client first uses it.
   #auto.create.topics.enable: true

@@ -41,8 +41,7 @@ x-cluster: &cluster
   SERVER_CLUSTER_PEERS: "\
     controller-1=gofka-controller1:42069,controller-2=gofka-controller2:42069,controller-3=gofka-controller3:42069,\
     controller-4=gofka-controller4:42069,controller-5=gofka-controller5:42069"
-  KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-  KAFKA_MIN_INSYNC_REPLICAS: 2
+  KAFKA_DEFAULT_REPLICATION_FACTOR: 3 # No topic is created until three brokers have started.
   CHAOS_ENABLED: "true" # The dashboard can break nodes, to see how the cluster recovers.
 
 x-controller-settings: &controller-settings

@@ -22,5 +22,5 @@ configMapGenerator:
   - name: gofka-settings
     literals:
       - SERVER_CLUSTER_PEERS=gofka-0=gofka-0.gofka-nodes:42069,gofka-1=gofka-1.gofka-nodes:42069,gofka-2=gofka-2.gofka-nodes:42069
+      # No topic is created until three brokers have started, however long their pods take.
       - KAFKA_DEFAULT_REPLICATION_FACTOR=3
-      - KAFKA_MIN_INSYNC_REPLICAS=2

@@ -46,7 +46,6 @@ settings:
   kafka.gofka.balance.enable: true
   # Default: as many replicas as brokers, up to 3. With 3 replicas, 2 must be in sync.
   # kafka.default.replication.factor: 3
-  # kafka.min.insync.replicas: 2
 
 racks:
   # A broker's rack is this label of its Node. Reading it needs a ClusterRole; "" does without.

@@ -11,7 +11,6 @@ configMapGenerator:
     literals:
       - SERVER_CLUSTER_PEERS=gofka-0=gofka-0.gofka-nodes:42069
       - KAFKA_DEFAULT_REPLICATION_FACTOR=1
-      - KAFKA_MIN_INSYNC_REPLICAS=1
 
 patches:
   - patch: |

@@ -107,7 +107,7 @@ login.oauth.{{ $key }}: {{ include "gofka.literal" $value }}
 {{/* The nodes' file. JSON is YAML, and keeps large numbers whole. */}}
 {{- define "gofka.settingsFile" -}}
 {{- $replicas := get .Values.settings "kafka.default.replication.factor" | default (min 3 .Values.brokers.count) | int -}}
-{{- $file := dict "kafka.default.replication.factor" $replicas "kafka.min.insync.replicas" (ternary 2 1 (ge $replicas 3)) -}}
+{{- $file := dict "kafka.default.replication.factor" $replicas -}}
 {{- range $name, $value := .Values.settings -}}
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $file $name $value }}{{ end -}}
 {{- end -}}

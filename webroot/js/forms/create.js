@@ -31,13 +31,13 @@ const safety = copies => (copies === 1 ? 'If a broker fails, its partitions are 
   : copies === 2 ? 'One broker may fail; until it is back, there is a single replica.' : `${copies === 3 ? 'One broker' : `${copies - 2} brokers`} may fail without an outage.`);
 
 export function open(query) {
-  let brokers = [];
+  let brokers = [], registered = 0;
   const draw = openForm({
     title: 'Create a topic',
     fields: () => html`${field('Name', html`<input name="name" autocomplete="off" spellcheck="false" value=${query.name ?? ''}>`)}
       ${two(field('Partitions', html`<input name="partitions" type="number" min="1" max=${MOST_PARTITIONS} value="6">`), field('Retention', html`<select name="keep">${options(retention, '')}</select>`))}
-      ${brokers.length ? choice('copies', 'Replication factor', Array.from({ length: Math.min(brokers.length, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, brokers.length))) : ''}
-      <details class="more"><summary>More settings</summary>${field('One per line, such as min.insync.replicas=2', html`<textarea name="settings" rows="3" spellcheck="false"></textarea>`, 'tall')}</details>`,
+      ${brokers.length ? choice('copies', 'Replication factor', Array.from({ length: Math.min(registered, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, registered))) : ''}
+      <details class="more"><summary>More settings</summary>${field('One per line, such as compression.type=zstd', html`<textarea name="settings" rows="3" spellcheck="false"></textarea>`, 'tall')}</details>`,
     say(values) {
       const partitions = Number(values.partitions), copies = Number(values.copies) || 1, { wrong } = settings(values.settings);
       const bad = wrongName(values.name, 'topic') || (!Number.isInteger(partitions) || partitions < 1 || partitions > MOST_PARTITIONS ? `A topic has 1 to ${MOST_PARTITIONS.toLocaleString('en')} partitions.` : '')
@@ -57,7 +57,7 @@ export function open(query) {
     },
   });
   call('topic.brokers').then(found => {
-    brokers = found.brokers;
+    ({ brokers, registered } = found);
     draw();
     draw(); // The replicas have a value now.
   }, () => {});

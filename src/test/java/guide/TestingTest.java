@@ -32,8 +32,7 @@ class TestingTest extends Shop {
 
   @Test
   void leaderIsKilled() {
-    var builder =
-        GofkaCluster.builder().nodes(3).topic("orders", 6).setting("min.insync.replicas", "2");
+    var builder = GofkaCluster.builder().nodes(3).topic("orders", 6);
     try (var cluster = builder.start()) {
       int leader = cluster.leader("orders", 0);
       cluster.kill(leader); // as kill -9

@@ -121,8 +121,6 @@ record ClusterPlan(
         "transaction.state.log.num.partitions",
         "1",
         "share.coordinator.state.topic.num.partitions",
-        "1",
-        "default.replication.factor",
-        replicas);
+        "1");
   }
 }

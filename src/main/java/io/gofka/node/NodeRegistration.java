@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -224,7 +225,7 @@ final class NodeRegistration {
             incarnationId,
             endpoints(listeners),
             Optional.of(config.server().hostPort()).filter(address -> config.opensNodePort()),
-            Features.supported());
+            new TreeMap<>(BrokerFacts.withMinIsr(Features.supported(), config.kafka())));
     return registerController(command);
   }
 
@@ -357,7 +358,8 @@ final class NodeRegistration {
             mistake -> {
               throw new StartException(mistake);
             });
-    Map<String, VersionRange> features = featuresWithBucket().orElse(Features.supported());
+    Map<String, VersionRange> features =
+        BrokerFacts.withMinIsr(featuresWithBucket().orElse(Features.supported()), config.kafka());
     return BrokerFacts.withDirectories(
         BrokerFacts.withRetention(features, config.kafka()), directories, cordoned);
   }

@@ -5,6 +5,7 @@ import static io.gofka.docs.MarkdownTable.prose;
 
 import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.config.AbsentSettings;
+import io.gofka.platform.config.BrokerClusterKeys;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ClientMetricsConfigs;
 import io.gofka.platform.config.ConfigKey;
@@ -24,6 +25,10 @@ import java.util.stream.Collectors;
 
 /** Writes the definitions of all settings down as {@code docs/settings.md}. */
 final class SettingsPage {
+  /** The default in the code of these settings is that of a single node. */
+  static final List<ConfigKey<?>> BY_BROKERS =
+      List.of(BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR, BrokerClusterKeys.MIN_INSYNC_REPLICAS);
+
   /** Stands for the default of a setting that has none. */
   static final String NOT_SET = "–";
 
@@ -234,6 +239,9 @@ final class SettingsPage {
   }
 
   private static String defaultValue(ConfigKey<?> key) {
+    if (BY_BROKERS.contains(key)) {
+      return "by the number of brokers";
+    }
     String words = key.defaultText().map(SettingUnit.of(key.name())::inWords).orElse("");
     return defaultValue(key.defaultText()) + (words.isEmpty() ? "" : " (" + words + ")");
   }

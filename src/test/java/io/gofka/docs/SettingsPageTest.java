@@ -47,6 +47,7 @@ class SettingsPageTest {
     }
     SettingsPage.KAFKA_NODE_SETTINGS.keySet().forEach(name -> expected.put("kafka." + name, ""));
     expected.put("kafka.log.dirs", "");
+    SettingsPage.BY_BROKERS.forEach(key -> expected.put("kafka." + key.name(), ""));
     assertEquals(expected, SettingsPage.defaults(Files.readString(PAGE)));
   }
 

@@ -46,7 +46,9 @@ final class CreateTopic implements Callable<Integer> {
   @Option(
       names = {"-r", "--replicas", "--replication-factor"},
       paramLabel = "N",
-      description = "Replicas of each partition. Default: the brokers' default.replication.factor.")
+      description =
+          "Replicas of each partition. Default: 3, or as many as there are brokers, unless they set"
+              + " default.replication.factor.")
   private Integer replicas;
 
   @Option(

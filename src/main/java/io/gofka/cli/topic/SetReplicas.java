@@ -5,6 +5,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.cli.cluster.GoalRunner;
 import io.gofka.cli.cluster.RunOptions;
 import io.gofka.tools.balance.Goal;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set-replicas",
     description = {
-      "Change the replication factor of a topic.",
+      "Change the replication factor of topics.",
       "Ctrl-C cancels the moves under way; run the command again to continue."
     },
     abbreviateSynopsis = true)
@@ -24,8 +25,8 @@ final class SetReplicas implements Callable<Integer> {
   @Mixin private PlanOptions plan;
   @Mixin private RunOptions run;
 
-  @Parameters(paramLabel = "TOPIC", description = "Name of the topic.")
-  private String name;
+  @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Names of the topics.")
+  private List<String> names;
 
   @Option(
       names = {"-r", "--replicas", "--replication-factor"},
@@ -40,6 +41,6 @@ final class SetReplicas implements Callable<Integer> {
       throw connection.mistake("--replicas takes 1 or more");
     }
     return GoalRunner.ask(
-        connection, new Goal.Replicas(name, factor), plan, run.settings(connection));
+        connection, new Goal.Replicas(names, factor), plan, run.settings(connection));
   }
 }

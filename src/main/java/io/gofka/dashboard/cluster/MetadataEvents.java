@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.StoredMinIsr;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -260,6 +261,8 @@ final class MetadataEvents {
     Set<String> names = new TreeSet<>(old.keySet());
     names.addAll(now.keySet());
     names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
+    // The controller, and nobody else, stores and removes the defaults of min.insync.replicas.
+    names.removeIf(name -> StoredMinIsr.isDefault(name, now.getOrDefault(name, old.get(name))));
     // A reassignment changes these lists for each topic, which would bury other events.
     names.removeIf(name -> name.endsWith(".replication.throttled.replicas"));
     if (change.changedConfigs().contains(BALANCING)) { // Its throttles belong to its own events.

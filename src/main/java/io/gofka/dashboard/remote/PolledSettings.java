@@ -6,6 +6,8 @@ import io.gofka.common.ErrorCode;
 import io.gofka.dashboard.cluster.Gap;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.StoredMinIsr;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.tools.loss.ProtectedTopics;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -28,6 +30,7 @@ final class PolledSettings {
   /** The answer has about 2 kB for each topic. */
   private static final int TOPICS_PER_SECOND = 250;
 
+  private static final String MIN_ISR = TopicConfigs.MIN_INSYNC_REPLICAS.name();
   private static final String UNKNOWN = "The settings of topics are unknown.";
 
   /**
@@ -153,7 +156,10 @@ final class PolledSettings {
     readings.put(id, new Reading(answer.error(), source.clock().nowMs() + pauseMs));
     known = answer.error() == ErrorCode.NONE ? known.plus(id) : known.minus(id);
     ConfigResource topic = ConfigResource.topic(answer.topic());
-    Map<String, String> own = answer.own();
+    Map<String, String> own = new HashMap<>(answer.own());
+    if (hasDefaultOfOne(answer)) {
+      own.put(MIN_ISR, StoredMinIsr.DEFAULT_ONE);
+    }
     if (own.isEmpty()) {
       overrides = overrides.minus(topic);
     } else if (!own.equals(overrides.get(topic))) {
@@ -161,12 +167,22 @@ final class PolledSettings {
     }
   }
 
+  /** The default of min.insync.replicas is 1 for a topic with few replicas, but not for others. */
+  private static boolean hasDefaultOfOne(TopicSettings answer) {
+    return Optional.ofNullable(answer.settings().get(MIN_ISR))
+        .map(described -> described.setting())
+        .filter(it -> it.source() == Setting.Source.DEFAULT && it.value().equals(Optional.of("1")))
+        .isPresent();
+  }
+
   private static void addInherited(TopicSettings answer, Map<String, String> inherited) {
     answer
         .settings()
         .forEach(
             (name, described) -> {
-              if (described.setting().source() != Setting.Source.OWN) {
+              if (name.equals(MIN_ISR) && hasDefaultOfOne(answer)) {
+                inherited.putIfAbsent(name, "1");
+              } else if (described.setting().source() != Setting.Source.OWN) {
                 described.setting().value().ifPresent(value -> inherited.put(name, value));
               }
             });

@@ -16,6 +16,8 @@ import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.controller.MetadataStateMachine.Prepared;
 import io.gofka.metadata.decision.BrokerDecisions;
+import io.gofka.metadata.decision.DefaultMinIsr;
+import io.gofka.metadata.decision.DefaultReplicas;
 import io.gofka.metadata.decision.FeatureDecisions;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.MetadataDecisions;
@@ -35,6 +37,7 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.watch.DiskAddresses;
+import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import io.netty.buffer.ByteBuf;
@@ -134,6 +137,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private final DiskHandover handover = new DiskHandover();
   private final StopPermits permits = new StopPermits();
   private final DepartedControllers departed = new DepartedControllers();
+  private final FormingCluster forming = new FormingCluster();
   private final Deque<PendingProposal> pendingProposals = new ArrayDeque<>();
   private final Promise<Void> loaded = Promise.promise();
   private final Promise<Void> clusterNamed = Promise.promise();
@@ -242,6 +246,7 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private void refuseWaitingCommands() {
     brokers.refuseWaiting(stopRefusal());
     elections.refuseWaiting(stopRefusal());
+    forming.refuseWaiting(stopRefusal());
   }
 
   private static ApiException stopRefusal() {
@@ -361,6 +366,8 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
       announce(change);
     }
     lost.forEach(proposal -> proposal.committed.fail(unknownFate()));
+    forming.refuseWaiting(
+        new ApiException(ErrorCode.NOT_CONTROLLER, "the active controller has changed"));
     if (leading) {
       endReplay(); // So that all requests from now on see earlier commits.
       lead();
@@ -394,6 +401,9 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
             });
     maybeRaiseLevel();
     putPartitionsInOrder(); // The previous controller may have failed during an update.
+    decisions.defaultMinIsr().checkAll();
+    maybeStoreDefaultMinIsr();
+    forming.onActive(machine.decided(), log.state().voters().voters().keySet(), log.nowMs());
     brokers.onActive();
     departed.onActive();
     permits.onActive(log.nowMs());
@@ -480,7 +490,22 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
   private <Q, R> Future<CommandResult<R>> onCommand(CommandRequest<Q, R> request) {
     checkLeading();
     var decision = (Function<Q, Future<CommandResult<R>>>) byCommand.get(request.command());
+    if (request.asked() instanceof CreateTopicsRequest topics
+        && DefaultReplicas.dependOnBrokers(machine.decided(), config, topics)) {
+      return onceFormed(request.timeoutMs()).compose(formed -> decision.apply(request.asked()));
+    }
     return decision.apply(request.asked());
+  }
+
+  private Future<Void> onceFormed(int timeoutMs) {
+    Promise<Void> formed = Promise.promise();
+    // Early enough for the refusal, with its reason, to reach the sender.
+    long deadlineMs = log.nowMs() + timeoutMs - 3 * TICK_MS;
+    forming.await(
+        new FormingCluster.Waiting(deadlineMs, formed::complete, formed::fail),
+        machine.decided(),
+        log.nowMs());
+    return formed.future();
   }
 
   private Future<?> readIndex() {
@@ -577,14 +602,35 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     if (records.isEmpty()) {
       return;
     }
+    append(records);
+    decisions.defaultMinIsr().onProposed(machine.decided(), records);
+    if (MetadataDecisions.touchPartitions(records)) {
+      putPartitionsInOrder();
+    }
+    maybeStoreDefaultMinIsr();
+  }
+
+  private void append(List<MetadataRecord> records) {
     Prepared prepared = machine.prepare(log.nextIndex(), records);
     long index = log.propose(MetadataRecordCodec.encode(records));
     machine.onProposed(prepared);
     PendingProposal proposal = new PendingProposal(index, log.nowMs(), Promise.promise());
     pendingProposals.add(proposal);
     lastDecision = proposal.committed.future();
-    if (MetadataDecisions.touchPartitions(records)) {
-      putPartitionsInOrder();
+  }
+
+  /** Directly after the entry that makes it necessary, so that the command's reply includes it. */
+  private void maybeStoreDefaultMinIsr() {
+    DefaultMinIsr minIsr = decisions.defaultMinIsr();
+    try {
+      for (var next = minIsr.next(machine.decided());
+          !next.isEmpty();
+          next = minIsr.next(machine.decided())) {
+        append(next);
+      }
+    } catch (ApiException refused) {
+      LOG.debug("The default of min.insync.replicas is stored later", refused);
+      minIsr.checkAll();
     }
   }
 
@@ -639,6 +685,10 @@ public final class ControllerVerticle extends BusVerticle implements ReplicatedL
     brokers.onTick();
     elections.onTick();
     watch.onTick();
+    if (leading) {
+      maybeStoreDefaultMinIsr();
+      forming.onTick(machine.decided(), log.nowMs());
+    }
     maybeRaiseLevel();
     maybeReturnLeaders();
     maybeClearDepartedControllers();

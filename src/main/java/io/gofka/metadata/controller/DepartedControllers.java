@@ -1,9 +1,12 @@
 package io.gofka.metadata.controller;
 
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.ControllerImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +18,8 @@ import java.util.function.Supplier;
 /**
  * Clears the features of controllers that have left the cluster with another release. A
  * controller's registration stays until somebody unregisters it, and its features would hold back
- * new feature levels. A controller that starts again registers its features again.
+ * new feature levels and the default of min.insync.replicas. A controller that starts again
+ * registers its features again.
  *
  * <p>Confined to one thread, without I/O or clock; {@code nowMs} is monotonic.
  */
@@ -24,6 +28,10 @@ final class DepartedControllers {
   static final long ABSENCE_MS = 60_000;
 
   private static final long CHECK_INTERVAL_MS = 1_000;
+
+  /** The features of a controller that holds nothing back. */
+  private static final Map<String, VersionRange> USUAL =
+      BrokerFacts.withMinIsr(Features.supported(), BrokerConfig.DEFAULTS);
 
   private final Map<ControllerImage, Long> absentSinceMs = new HashMap<>();
   private long checkAtMs = Long.MIN_VALUE;
@@ -42,7 +50,7 @@ final class DepartedControllers {
     checkAtMs = nowMs + CHECK_INTERVAL_MS;
     List<ControllerImage> absent =
         registered.stream()
-            .filter(it -> !it.features().isEmpty() && !it.features().equals(Features.supported()))
+            .filter(it -> !it.features().isEmpty() && !it.features().equals(USUAL))
             .filter(it -> !takesPart(it.nodeId(), quorum.get()))
             .toList();
     absentSinceMs.keySet().retainAll(absent);

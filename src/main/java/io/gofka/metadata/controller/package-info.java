@@ -5,6 +5,7 @@
  * and the one that includes proposed records. {@link BrokerLiveness} decides which brokers are
  * alive, {@link LeaderReturns} when one that is back leads again, and {@link StopPermits} which
  * nodes may stop. When a disk stalls, {@link DiskFencing} decides whether its broker is fenced, and
- * {@link DiskHandover} whether the active controller hands over.
+ * {@link DiskHandover} whether the active controller hands over. {@link FormingCluster} lets new
+ * topics wait for the brokers of a new cluster.
  */
 package io.gofka.metadata.controller;

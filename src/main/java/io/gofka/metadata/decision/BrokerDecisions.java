@@ -13,6 +13,7 @@ import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.StoredMinIsr;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -37,7 +38,7 @@ public final class BrokerDecisions {
   /**
    * The first leader of an empty log creates the cluster id. As in Kafka, it also stores its
    * min.insync.replicas as a cluster setting: eligible leader replicas depend on it, so it must be
-   * the same on all controllers.
+   * the same on all controllers. If nobody has chosen it, {@link DefaultMinIsr} raises it later.
    */
   public static Decision<String> createCluster(
       ClusterImage image, String clusterId, BrokerConfig config) {
@@ -51,7 +52,10 @@ public final class BrokerDecisions {
         ToRecord.config(
             ConfigResource.ALL_BROKERS,
             TopicConfigs.MIN_INSYNC_REPLICAS.name(),
-            Optional.of(Integer.toString(config.get(MIN_INSYNC_REPLICAS)))));
+            Optional.of(
+                config.isSet(MIN_INSYNC_REPLICAS)
+                    ? StoredMinIsr.chosen(config.get(MIN_INSYNC_REPLICAS))
+                    : StoredMinIsr.FIRST)));
     return new Decision<>(records, clusterId);
   }
 

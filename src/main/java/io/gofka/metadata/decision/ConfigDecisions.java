@@ -23,6 +23,7 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,7 @@ public final class ConfigDecisions {
    * enough now, the leader commits records without them. This must take effect before the leader
    * gets the new setting, so both changes are in the same entry.
    */
-  private List<MetadataRecord> fewerEligible(ClusterImage image, List<MetadataRecord> records) {
+  List<MetadataRecord> fewerEligible(ClusterImage image, List<MetadataRecord> records) {
     Set<ConfigResource> changed = new HashSet<>();
     for (MetadataRecord record : records) {
       if (record instanceof ConfigRecord set && set.key().equals(MIN_ISR)) {
@@ -160,11 +161,16 @@ public final class ConfigDecisions {
     }
     ClusterImage after = ImageUpdate.apply(image, image.metadataOffset(), records).image();
     List<MetadataRecord> changes = new ArrayList<>();
-    for (TopicImage topic : after.topicsByName().values()) {
-      if (!changed.contains(ConfigResource.ALL_BROKERS)
-          && !changed.contains(ConfigResource.topic(topic.name()))) {
-        continue;
-      }
+    Collection<TopicImage> topics =
+        changed.contains(ConfigResource.ALL_BROKERS)
+            ? after.topicsByName().values()
+            : changed.stream()
+                .filter(resource -> resource.type() == ConfigResource.Type.TOPIC)
+                .map(ConfigResource::name)
+                .sorted()
+                .flatMap(name -> after.topic(name).stream())
+                .toList();
+    for (TopicImage topic : topics) {
       ElectionRules rules = topicRules.of(after, topic.name());
       for (int i = 0; i < topic.partitions().size(); i++) {
         int partition = i;
@@ -184,7 +190,8 @@ public final class ConfigDecisions {
     ConfigResource resource = alteration.resource();
     checkExists(image, resource);
     Map<String, String> before = image.overrides(resource);
-    Map<String, String> after = altered(alteration, before, config.under(image));
+    Map<String, String> after =
+        DefaultMinIsr.toStore(alteration, before, altered(alteration, before, config.under(image)));
     checkMinIsr(image, resource, before, after);
     Set<String> keys = new TreeSet<>(before.keySet());
     keys.addAll(after.keySet());

@@ -20,10 +20,10 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerLogKeys;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -54,7 +54,6 @@ public final class InternalTopics {
    * @param image for the number of brokers
    */
   public static CreatableTopic newTopic(String name, BrokerConfig config, ClusterImage image) {
-    int brokers = Math.max(1, image.brokers().size());
     int open = Math.max(1, BrokerDirectories.openBrokers(image).size());
     if (name.equals(TopicImage.CONSUMER_OFFSETS)) {
       return topic(
@@ -70,42 +69,42 @@ public final class InternalTopics {
               "producer"));
     }
     if (name.equals(TopicImage.TRANSACTION_STATE)) {
-      return topic(
-          name,
-          config.get(TRANSACTION_STATE_LOG_NUM_PARTITIONS),
-          Math.min(open, config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR)),
-          Map.of(
-              "cleanup.policy",
-              "compact",
-              "segment.bytes",
-              segmentBytes(config.get(TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
-              "compression.type",
-              "uncompressed",
-              "min.insync.replicas",
-              Integer.toString(Math.min(brokers, config.get(TRANSACTION_STATE_LOG_MIN_ISR))),
-              "unclean.leader.election.enable",
-              "false"));
+      CreatableTopic topic =
+          topic(
+              name,
+              config.get(TRANSACTION_STATE_LOG_NUM_PARTITIONS),
+              Math.min(open, config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR)),
+              Map.of(
+                  "cleanup.policy",
+                  "compact",
+                  "segment.bytes",
+                  segmentBytes(config.get(TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
+                  "compression.type",
+                  "uncompressed",
+                  "unclean.leader.election.enable",
+                  "false"));
+      return withMinIsr(topic, config, TRANSACTION_STATE_LOG_MIN_ISR, image.brokers().size());
     }
     if (name.equals(TopicImage.SHARE_GROUP_STATE)) {
       // Not compacted, because an update doesn't replace the earlier ones. The coordinator deletes.
-      return topic(
-          name,
-          config.get(SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
-          Math.min(open, config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)),
-          Map.of(
-              "cleanup.policy",
-              "delete",
-              "retention.ms",
-              "-1",
-              "retention.bytes",
-              "-1",
-              "segment.bytes",
-              segmentBytes(config.get(SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)),
-              "compression.type",
-              "producer",
-              "min.insync.replicas",
-              Integer.toString(
-                  Math.min(brokers, config.get(SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)))));
+      CreatableTopic topic =
+          topic(
+              name,
+              config.get(SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
+              Math.min(open, config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)),
+              Map.of(
+                  "cleanup.policy",
+                  "delete",
+                  "retention.ms",
+                  "-1",
+                  "retention.bytes",
+                  "-1",
+                  "segment.bytes",
+                  segmentBytes(config.get(SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)),
+                  "compression.type",
+                  "producer"));
+      return withMinIsr(
+          topic, config, SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR, image.brokers().size());
     }
     return topic(name, numPartitions(config), replicationFactor(config), Map.of());
   }
@@ -116,11 +115,27 @@ public final class InternalTopics {
         Math.min(
             Math.max(1, image.brokers().size()),
             config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR));
-    Map<String, String> settings = new HashMap<>(SCHEMAS_SETTINGS);
-    int minIsr = Math.min(replicas, config.get(TRANSACTION_STATE_LOG_MIN_ISR));
-    settings.put("min.insync.replicas", Integer.toString(minIsr));
     int open = Math.max(1, BrokerDirectories.openBrokers(image).size());
-    return topic(TopicImage.SCHEMAS, 1, Math.min(open, replicas), settings);
+    CreatableTopic topic = topic(TopicImage.SCHEMAS, 1, Math.min(open, replicas), SCHEMAS_SETTINGS);
+    return withMinIsr(topic, config, TRANSACTION_STATE_LOG_MIN_ISR, replicas);
+  }
+
+  /**
+   * Unless the key is set, a topic with fewer than three replicas gets no value of its own, so that
+   * {@link DefaultMinIsr} raises its minimum when it has grown.
+   */
+  private static CreatableTopic withMinIsr(
+      CreatableTopic topic, BrokerConfig config, ConfigKey<? extends Number> key, int most) {
+    if (config.isSet(key) || topic.replicationFactor() >= DefaultReplicas.FULL) {
+      int minIsr = Math.clamp(most, 1, config.get(key).intValue());
+      topic
+          .configs()
+          .add(
+              new CreatableTopicConfig()
+                  .name("min.insync.replicas")
+                  .value(Integer.toString(minIsr)));
+    }
+    return topic;
   }
 
   /**

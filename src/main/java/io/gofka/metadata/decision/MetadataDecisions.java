@@ -44,6 +44,7 @@ public final class MetadataDecisions {
   private final TopicDecisions topics;
   private final PartitionDecisions partitions;
   private final ConfigDecisions configs;
+  private final DefaultMinIsr defaultMinIsr;
   private final LeaderDecisions leaders;
   private final LogElections logElections;
   private final ReassignmentDecisions reassignments;
@@ -63,6 +64,7 @@ public final class MetadataDecisions {
     partitions = new PartitionDecisions(clusterConfig, random);
     topics = new TopicDecisions(clusterConfig, partitions, topicIds);
     configs = new ConfigDecisions(clusterConfig, topicIds);
+    defaultMinIsr = new DefaultMinIsr(topicRules, configs);
     logElections = new LogElections(topicRules);
     leaders = new LeaderDecisions(topicRules, logElections);
     reassignments = new ReassignmentDecisions(topicRules);
@@ -187,6 +189,10 @@ public final class MetadataDecisions {
 
   public LogElections logElections() {
     return logElections;
+  }
+
+  public DefaultMinIsr defaultMinIsr() {
+    return defaultMinIsr;
   }
 
   /** The min.insync.replicas of a topic. */

@@ -1,15 +1,44 @@
 package io.gofka.metadata.decision;
 
+import io.gofka.common.Counts;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** What must hold for a broker to stop without harm. */
 public final class StopRules {
+  private static final int MAX_NAMED_PARTITIONS = 20;
+
   private StopRules() {}
+
+  /** Names the partitions that are offline while a node is down; empty if there are none. */
+  public static String harm(ClusterImage image, String nodeId) {
+    List<Integer> alone = List.of(image.numericId(nodeId).orElse(PartitionImage.NO_LEADER));
+    List<String> named = new ArrayList<>();
+    int count = 0;
+    for (TopicImage topic : image.topicsByName().values()) {
+      for (int i = 0; i < topic.partitions().size(); i++) {
+        PartitionImage partition = topic.partitions().get(i);
+        if (partition.replicationFactor() == 1
+            && partition.isr().equals(alone)
+            && ++count <= MAX_NAMED_PARTITIONS) {
+          named.add(topic.name() + "-" + i);
+        }
+      }
+    }
+    return count == 0
+        ? ""
+        : "it has the only replica of %s, offline until it is back: %s%s"
+            .formatted(
+                Counts.of(count, "partition"),
+                String.join(", ", named),
+                count > named.size() ? " and " + (count - named.size()) + " more" : "");
+  }
 
   /**
    * Why a broker should not stop now, as a sentence without the full stop: one of its in-sync

@@ -11,6 +11,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -276,9 +277,18 @@ public final class TopicDecisions {
     }
     int replicationFactor =
         topic.replicationFactor() == DEFAULT
-            ? config.under(image).get(DEFAULT_REPLICATION_FACTOR)
+            ? defaultReplicas(image, topic.name())
             : topic.replicationFactor();
     return partitions.place(image, partitionCount(image, topic), replicationFactor);
+  }
+
+  /** A configured factor that breaks the rules for topics is refused, like a requested one. */
+  private int defaultReplicas(ClusterImage image, String topic) {
+    BrokerConfig cluster = config.under(image);
+    int usual = DefaultReplicas.of(image, cluster);
+    return cluster.isSet(DEFAULT_REPLICATION_FACTOR)
+        ? usual
+        : TopicPolicy.of(cluster, topic).replicasUpTo(usual);
   }
 
   /** The replicas by partition, when the partitions are 0, 1, 2 and so on, each once. */

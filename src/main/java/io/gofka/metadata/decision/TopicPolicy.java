@@ -48,6 +48,16 @@ final class TopicPolicy {
     checkReplicationFactor(Optional.empty(), replicationFactor);
   }
 
+  boolean allowsMinIsr(int value) {
+    return value >= rules.find(TopicPolicyKeys.MIN_INSYNC_REPLICAS).orElse(0L);
+  }
+
+  /** The highest allowed replication factor up to {@code wanted}. */
+  int replicasUpTo(int wanted) {
+    return Math.clamp(
+        rules.find(TopicPolicyKeys.MAX_REPLICATION_FACTOR).orElse(UNLIMITED), 1, wanted);
+  }
+
   void checkPartitions(long count) {
     if (count > rules.find(TopicPolicyKeys.MAX_PARTITIONS).orElse(UNLIMITED)) {
       throw violation(TopicPolicyKeys.MAX_PARTITIONS, "it would have " + count + " partitions");

@@ -9,6 +9,9 @@
  * MirrorUpdate} what nodes do with their topics. {@link TierSettings} gives tiered topics their
  * folders, {@link TierDecisions} moves their pointers and restores them.
  *
+ * <p>{@link DefaultReplicas} and {@link DefaultMinIsr} decide how many replicas a topic gets, and
+ * how many must be in sync, if nobody says so.
+ *
  * <p>The rules for topics apply to new topics, added partitions, reassignments, and changes to the
  * settings of topics and brokers. Where a topic sets no value, the controller checks its own
  * default.

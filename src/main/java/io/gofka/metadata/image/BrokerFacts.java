@@ -1,5 +1,7 @@
 package io.gofka.metadata.image;
 
+import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
+
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.CordonedDirs;
 import java.util.Collections;
@@ -43,6 +45,7 @@ public record BrokerFacts(
   private static final String RETENTION = "gofka.default.";
   private static final String AUTHORIZER = "gofka.security.authorizer";
   private static final String LOGIN_LISTENER = "gofka.security.login.";
+  private static final String DEFAULT_MIN_ISR = "gofka.accepts.default.min.isr";
 
   private static final VersionRange NO = new VersionRange((short) 0, (short) 0);
   private static final VersionRange YES = new VersionRange((short) 1, (short) 1);
@@ -108,6 +111,21 @@ public record BrokerFacts(
         features,
         config.staticRetention().entrySet().stream()
             .map(setting -> RETENTION + setting.getKey() + "=" + setting.getValue()));
+  }
+
+  /** Also for a controller. */
+  public static Map<String, VersionRange> withMinIsr(
+      Map<String, VersionRange> features, BrokerConfig config) {
+    boolean saysOne = config.isSet(MIN_INSYNC_REPLICAS) && config.get(MIN_INSYNC_REPLICAS) == 1;
+    return with(features, saysOne ? Stream.empty() : Stream.of(DEFAULT_MIN_ISR));
+  }
+
+  /**
+   * Whether a node lets the controllers raise the min.insync.replicas of 1 that the first
+   * controller has stored. A node of 0.5.0 doesn't, and neither does a node whose settings say 1.
+   */
+  public static boolean acceptsDefaultMinIsr(Map<String, VersionRange> features) {
+    return features.containsKey(DEFAULT_MIN_ISR);
   }
 
   /** Replaces what the features say about security. */

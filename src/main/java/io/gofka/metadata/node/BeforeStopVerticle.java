@@ -11,6 +11,8 @@ import io.gofka.metadata.command.AskToStop.Kind;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.StopRules;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.vertx.core.Future;
@@ -52,7 +54,7 @@ public final class BeforeStopVerticle extends BusVerticle {
   @Override
   public Future<?> start() {
     return handlers
-        .serve(CommandAddresses.BEFORE_STOP, this::await)
+        .serve(CommandAddresses.BEFORE_STOP, request -> await(request).compose(this::withHarm))
         .compose(next -> handlers.serve(CommandAddresses.STOPPING, stopping -> onStopping()));
   }
 
@@ -72,6 +74,12 @@ public final class BeforeStopVerticle extends BusVerticle {
     return forAdvice
         .await(request.maxWaitMs())
         .andThen(answered -> advice.onAnswered(deadlineMs, clock.nowMs()));
+  }
+
+  private Future<Answer> withHarm(Answer answer) {
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(image -> new Answer(answer.obstacle(), StopRules.harm(image, nodeId)))
+        .otherwise(answer);
   }
 
   private Future<Answer> onStopping() {

@@ -1,6 +1,8 @@
 package io.gofka.metadata.recovery;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.decision.DefaultMinIsr;
+import io.gofka.metadata.decision.DefaultReplicas;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.election.InspectedLog;
@@ -194,7 +196,9 @@ final class TopicRecovery {
             records.add(ToRecord.config(ConfigResource.topic(name), key, Optional.of(value))));
     TopicImage topic = new TopicImage(logs.id(), name, List.of());
     // Replicas that lagged or are lost have no log.
-    addPartitions(topic, count, Math.max(usualFactor, logs.mostReplicas()), logs, minIsr(settings));
+    int factor = Math.max(usualFactor, logs.mostReplicas());
+    boolean mayHaveHadOne = DefaultMinIsr.isInUse(image) && factor < DefaultReplicas.FULL;
+    addPartitions(topic, count, factor, logs, mayHaveHadOne ? 1 : minIsr(settings));
   }
 
   /** The metadata doesn't know their replicas, so any incomplete broker may have had a log. */

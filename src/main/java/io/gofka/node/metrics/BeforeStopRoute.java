@@ -81,9 +81,10 @@ final class BeforeStopRoute {
   }
 
   private static Answer answer(AskToStop.Answer answer) {
+    String harm = answer.harm().isEmpty() ? "" : "\n" + answer.harm();
     return answer.mayStop()
-        ? new Answer(200, "the node may stop")
-        : new Answer(503, "the node should not stop yet: " + answer.obstacle());
+        ? new Answer(200, "the node may stop" + harm)
+        : new Answer(503, "the node should not stop yet: " + answer.obstacle() + harm);
   }
 
   private static OptionalInt seconds(Optional<String> text) {

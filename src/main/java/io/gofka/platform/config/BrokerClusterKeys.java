@@ -69,7 +69,8 @@ public final class BrokerClusterKeys {
   public static final ConfigKey<Integer> DEFAULT_REPLICATION_FACTOR =
       TOPIC_KEYS.add(
           ofInt("default.replication.factor", 1, atLeast(1)),
-          "Number of replicas of topics that are created without one.");
+          "Number of replicas of topics that are created without one. Unless it is set: 3, or as"
+              + " many as there are brokers.");
 
   public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS_ENABLE =
       TOPIC_KEYS.add(
@@ -83,7 +84,8 @@ public final class BrokerClusterKeys {
   public static final ConfigKey<Integer> MIN_INSYNC_REPLICAS =
       TOPIC_KEYS.add(
           ofInt("min.insync.replicas", 1, atLeast(1)).clusterWide(),
-          "Default of the topic setting min.insync.replicas.");
+          "Default of the topic setting min.insync.replicas. Unless it is set: 2 for topics with"
+              + " three replicas or more, and 1 for other topics.");
 
   static final KeySection ELECTION_KEYS = new KeySection("Elections");
 

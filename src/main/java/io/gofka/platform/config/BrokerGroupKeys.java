@@ -130,8 +130,8 @@ public final class BrokerGroupKeys {
   public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_MIN_ISR =
       TRANSACTION_KEYS.add(
           ofInt("transaction.state.log.min.isr", 2, atLeast(1)),
-          "min.insync.replicas of __transaction_state. A single node uses 1 unless this is"
-              + " set.");
+          "min.insync.replicas of __transaction_state. Unless this is set, a topic that starts with"
+              + " fewer than three replicas has the cluster's default.");
 
   public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_SEGMENT_BYTES =
       TRANSACTION_KEYS.add(

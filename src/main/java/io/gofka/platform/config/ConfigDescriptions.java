@@ -76,6 +76,11 @@ public final class ConfigDescriptions {
               text -> synonyms.add(synonym(key, key.name(), text, ConfigSource.DEFAULT_CONFIG)));
     }
     Optional<String> value = override.isPresent() ? override : broker.inheritedText(key);
+    if (value.isPresent() && StoredMinIsr.isDefault(key.name(), value.get())) {
+      // Tools that manage topics would take any other source for a change that they must undo.
+      synonyms.clear();
+      synonyms.add(synonym(key, key.name(), value.get(), ConfigSource.DEFAULT_CONFIG));
+    }
     return entry(key, value, synonyms, false);
   }
 
@@ -154,7 +159,9 @@ public final class ConfigDescriptions {
   }
 
   private static Synonym synonym(ConfigKey<?> key, String name, String text, ConfigSource source) {
-    return new Synonym(name, Optional.of(text).filter(shown -> !key.sensitive()), source);
+    boolean isMinIsr = name.equals(TopicConfigs.MIN_INSYNC_REPLICAS.name());
+    String value = isMinIsr ? canonical(key, text) : text; // See StoredMinIsr.
+    return new Synonym(name, Optional.of(value).filter(shown -> !key.sensitive()), source);
   }
 
   /** All names for the same setting, in order of precedence. */

@@ -33,4 +33,11 @@ public record ConfigEntry(
   public ConfigEntry {
     synonyms = List.copyOf(synonyms);
   }
+
+  /** For a setting that nobody has set, and whose default depends on the cluster. */
+  public ConfigEntry withDefault(String text) {
+    Synonym only = new Synonym(name, Optional.of(text), ConfigSource.DEFAULT_CONFIG);
+    return new ConfigEntry(
+        name, only.value(), only.source(), type, readOnly, sensitive, List.of(only), documentation);
+  }
 }

@@ -252,7 +252,8 @@ public final class ModernGroupKeys {
   public static final ConfigKey<Short> SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR =
       SHARE_GROUP_KEYS.add(
           ofShort("share.coordinator.state.topic.min.isr", 2, atLeast(1)),
-          "min.insync.replicas of __share_group_state.");
+          "min.insync.replicas of __share_group_state. Unless this is set, a topic that starts with"
+              + " fewer than three replicas has the cluster's default.");
 
   public static final ConfigKey<Integer> SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES =
       SHARE_GROUP_KEYS.add(

@@ -36,7 +36,7 @@
  *       unclean.leader.election.enable}: the active controller's. But {@code gofka topics create}
  *       reads {@code num.partitions} from the first broker.
  *   <li>{@code min.insync.replicas}: the first active controller's, which is stored for the whole
- *       cluster.
+ *       cluster. If it isn't set there, see {@link StoredMinIsr}.
  *   <li>{@code gofka.balance.*}: that of the running broker with the lowest id.
  *   <li>{@code offsets.topic.*}, {@code transaction.state.log.*} and {@code
  *       share.coordinator.state.topic.*}: that of the broker which first needs the topic.

@@ -85,9 +85,14 @@ public sealed interface Goal {
     }
   }
 
-  /** Another replication factor for a topic. */
-  record Replicas(String topic, int factor) implements Goal {
+  /** Another replication factor for some topics. */
+  record Replicas(List<String> topics, int factor) implements Goal {
+    public Replicas(String topic, int factor) {
+      this(List.of(topic), factor);
+    }
+
     public Replicas {
+      topics = topics.stream().distinct().toList();
       if (factor < 1) {
         throw new IllegalArgumentException("the replication factor is at least 1, not " + factor);
       }

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * Plans another replication factor for all partitions of a topic, or for none.
+ * Plans another replication factor for all partitions of some topics, or for none.
  *
  * <p>A new replica goes to a running broker: in a rack that the partition lacks, then to the one
  * with the least of the topic. Replicas that are out of sync are removed first; then those whose
@@ -21,17 +21,15 @@ import java.util.stream.IntStream;
  */
 final class ReplicationPlanner {
   private final Survey survey;
-  private final String topic;
+  private final Set<String> topics;
   private final int factor;
-  private final Survey.TopicFacts facts;
   private final ClusterLoad load;
   private final Layout layout;
 
   ReplicationPlanner(Survey survey, Goal.Replicas goal) {
     this.survey = survey;
-    this.topic = goal.topic();
+    this.topics = Set.copyOf(goal.topics());
     this.factor = goal.factor();
-    this.facts = survey.topic().orElseThrow();
     this.load = survey.load(Set.of());
     this.layout = new Layout(load, survey.destinations());
   }
@@ -40,7 +38,7 @@ final class ReplicationPlanner {
     var before = layout.shares();
     List<Integer> own =
         IntStream.range(0, layout.size())
-            .filter(partition -> layout.topic(partition).equals(topic))
+            .filter(partition -> topics.contains(layout.topic(partition)))
             .boxed()
             .toList();
     Optional<String> obstacle = own.stream().flatMap(each -> obstacle(each).stream()).findFirst();
@@ -75,7 +73,7 @@ final class ReplicationPlanner {
             .flatMap(it -> layout.objection(partition, it).stream())
             .findFirst()
             .orElse(survey.destinations().noRoomOn(candidates.stream().map(Broker::id).toList()));
-    return "%s can't get %s replicas: %s".formatted(topic, factor, why);
+    return "%s can't get %s replicas: %s".formatted(layout.topic(partition), factor, why);
   }
 
   private Optional<String> obstacle(int partition) {
@@ -108,6 +106,8 @@ final class ReplicationPlanner {
               "Too few brokers are running to give %s %s replicas; start the fenced ones"
                   .formatted(state.partition(), factor));
     }
+    String topic = layout.topic(partition);
+    Survey.TopicFacts facts = survey.topics().get(topic);
     if (factor < facts.minIsr()) {
       return Optional.of(
           "min.insync.replicas of %s is %s, which is more than %s; lower that setting first"
@@ -121,14 +121,20 @@ final class ReplicationPlanner {
     if (plan.moves().isEmpty()) {
       return warnings;
     }
+    int minIsr =
+        survey.topics().values().stream().mapToInt(Survey.TopicFacts::minIsr).max().orElse(1);
     if (factor == 1) {
       warnings.add("With one replica, a failed disk loses its records");
-    } else if (factor <= facts.minIsr()) {
+    } else if (factor <= minIsr) {
       warnings.add(
           "min.insync.replicas is %s: one failed broker stops writes with acks=all"
-              .formatted(facts.minIsr()));
+              .formatted(minIsr));
     }
-    if (facts.internal() && plan.moves().stream().anyMatch(it -> it.from().size() > factor)) {
+    if (plan.moves().stream()
+        .anyMatch(
+            it ->
+                it.from().size() > factor
+                    && survey.topics().get(it.partition().topic()).internal())) {
       warnings.add(
           "Gofka's brokers add replicas to an internal topic again, unless its replication factor"
               + " in their settings is lowered, too");
@@ -145,7 +151,7 @@ final class ReplicationPlanner {
         .filter(it -> layout.mayTake(partition, it))
         .min(
             Comparator.comparingLong((Broker it) -> inRackOf(partition, it.id()))
-                .thenComparingInt(it -> it.replicasOf(topic))
+                .thenComparingInt(it -> it.replicasOf(layout.topic(partition)))
                 .thenComparingInt(Broker::replicas)
                 .thenComparingLong(it -> it.bytes));
   }
@@ -157,7 +163,8 @@ final class ReplicationPlanner {
             Comparator.<Integer, Boolean>comparing(isr::contains)
                 .thenComparing(id -> id == layout.leader(partition))
                 .thenComparingLong(id -> -inRackOf(partition, id))
-                .thenComparingInt(id -> -broker(id).map(it -> it.replicasOf(topic)).orElse(0))
+                .thenComparingInt(
+                    id -> -broker(id).map(it -> it.replicasOf(layout.topic(partition))).orElse(0))
                 .thenComparingInt(id -> -broker(id).map(Broker::replicas).orElse(0)))
         .orElseThrow();
   }

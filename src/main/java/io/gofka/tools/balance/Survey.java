@@ -10,6 +10,7 @@ import io.gofka.tools.admin.Tools;
 import io.gofka.tools.balance.ClusterLoad.Member;
 import io.gofka.tools.balance.ClusterLoad.Participation;
 import io.gofka.tools.balance.ClusterLoad.Placement;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * @param brokers by id, also fenced ones
  * @param moving partitions that are being reassigned
  * @param cordoned brokers that take no new replicas
- * @param topic present if the goal is about one topic
+ * @param topics those whose replication factor the goal changes, by name
  */
 public record Survey(
     SortedMap<Integer, Broker> brokers,
@@ -32,8 +33,12 @@ public record Survey(
     Destinations destinations,
     Set<TopicPartition> moving,
     Set<Integer> cordoned,
-    Optional<TopicFacts> topic) {
-  /** What limits the replication factor of a topic. */
+    Map<String, TopicFacts> topics) {
+  /**
+   * What limits the replication factor of a topic.
+   *
+   * @param minIsr 1 if nobody has chosen a value, because the default follows the replicas
+   */
   public record TopicFacts(boolean internal, int minIsr) {}
 
   /** Reads what a plan for this goal needs. Fails if the goal names a topic that doesn't exist. */
@@ -52,35 +57,45 @@ public record Survey(
                         tools.partitions().cordonedBrokers(),
                         facts(tools, goal))
                     .with(
-                        (partitions, destinations, moving, cordoned, topic) ->
+                        (partitions, destinations, moving, cordoned, topics) ->
                             new Survey(
                                 brokers(cluster),
                                 partitions,
                                 destinations,
                                 moving,
                                 cordoned,
-                                topic)));
+                                topics)));
   }
 
-  private static Uni<Optional<TopicFacts>> facts(Tools tools, Goal goal) {
+  private static Uni<Map<String, TopicFacts>> facts(Tools tools, Goal goal) {
     if (goal instanceof Goal.Replicas wanted) {
-      return tools
-          .admin()
-          .topic(wanted.topic())
-          .chain(
-              topic ->
-                  tools
-                      .admin()
-                      .settings(ConfigResource.topic(topic.name()))
-                      .map(all -> Optional.of(new TopicFacts(topic.internal(), minIsr(all)))));
+      return Multi.createFrom()
+          .iterable(wanted.topics())
+          .onItem()
+          .transformToUniAndConcatenate(name -> facts(tools, name).map(it -> Map.entry(name, it)))
+          .collect()
+          .asMap(Map.Entry::getKey, Map.Entry::getValue);
     }
     return goal instanceof Goal.PreferredLeaders wanted && wanted.topic().isPresent()
-        ? tools.admin().topic(wanted.topic().get()).replaceWith(Optional.empty())
-        : Uni.createFrom().item(Optional.empty());
+        ? tools.admin().topic(wanted.topic().get()).replaceWith(Map.of())
+        : Uni.createFrom().item(Map.of());
+  }
+
+  private static Uni<TopicFacts> facts(Tools tools, String name) {
+    return tools
+        .admin()
+        .topic(name)
+        .chain(
+            topic ->
+                tools
+                    .admin()
+                    .settings(ConfigResource.topic(name))
+                    .map(all -> new TopicFacts(topic.internal(), minIsr(all))));
   }
 
   private static int minIsr(Map<String, Setting> settings) {
     return Optional.ofNullable(settings.get("min.insync.replicas"))
+        .filter(setting -> setting.source() != Setting.Source.DEFAULT)
         .flatMap(Setting::value)
         .map(Integer::parseInt)
         .orElse(1);

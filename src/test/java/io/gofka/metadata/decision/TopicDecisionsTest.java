@@ -179,10 +179,10 @@ class TopicDecisionsTest {
   }
 
   @Test
-  void defaultsComeFromTheConfiguration() {
+  void defaultsComeFromTheConfigurationAndTheNumberOfBrokers() {
     CreatableTopicResult result = create(topic("t", -1, -1)).reply().topics().get(0);
     assertEquals(4, result.numPartitions());
-    assertEquals(1, result.replicationFactor());
+    assertEquals(3, result.replicationFactor());
   }
 
   @Test

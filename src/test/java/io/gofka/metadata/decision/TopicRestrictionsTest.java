@@ -107,7 +107,7 @@ class TopicRestrictionsTest {
     rule("min.replication.factor", "2");
     assertEquals(POLICY_VIOLATION, create(topic("tt", 1, 2)));
     assertEquals(POLICY_VIOLATION, create(topic("t", 4, 2)));
-    assertEquals(POLICY_VIOLATION, create(topic("t", -1, -1)));
+    assertEquals(POLICY_VIOLATION, create(topic("t", -1, 1)));
     assertEquals(POLICY_VIOLATION, create(Requests.assigned("t", Requests.on(0, 1))));
     assertEquals(NONE, create(topic("t", 2, 2)));
     assertEquals(POLICY_VIOLATION, grow(4));

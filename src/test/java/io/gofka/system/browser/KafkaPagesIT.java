@@ -88,7 +88,7 @@ class KafkaPagesIT {
 
   private void seeHealthyCluster(String page) throws IOException {
     BROWSER.open(page + "/");
-    follow("Now", "All 4 partitions are healthy.");
+    follow("Now", "1 partition has only one replica.", "Every broker answers.");
     follow("Topics", "salaries", "3 days");
     follow("Transactions", "No transaction is open.");
     follow("Security", "may read orders");

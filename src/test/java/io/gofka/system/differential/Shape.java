@@ -62,7 +62,11 @@ record Shape(int nodes, int shards) {
 
   /** Nothing may happen by the clock: no retention, no compaction, no change of a leader. */
   private BrokerSettings common(String name) {
-    return BrokerSettings.ofCluster(name, "768m")
+    BrokerSettings plain = BrokerSettings.ofCluster(name, "768m");
+    // Kafka's defaults, which are Gofka's only on a single node.
+    BrokerSettings oneReplica =
+        plain.with("default.replication.factor", "1").with("min.insync.replicas", "1");
+    return (nodes == 1 ? plain : oneReplica)
         .withJvmOption("-XX:+UseSerialGC")
         .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
         .with("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")

@@ -56,7 +56,7 @@ class GoalTest {
   }
 
   private Proposal propose(Goal goal) {
-    var facts = Optional.of(new Survey.TopicFacts(false, minIsr));
+    var facts = Map.of("t", new Survey.TopicFacts(false, minIsr));
     return goal.propose(
         new Survey(brokers, partitions, told.destinations(), moving, cordoned, facts));
   }

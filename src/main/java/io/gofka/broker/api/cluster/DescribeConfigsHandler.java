@@ -1,16 +1,20 @@
 package io.gofka.broker.api.cluster;
 
+import static io.gofka.platform.config.BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.metadata.decision.DefaultReplicas;
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.ConfigDescriptions;
 import io.gofka.platform.config.ConfigEntry;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.ConfigSource;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeConfigsRequest;
@@ -85,8 +89,16 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     }
     return ConfigDescriptions.describe(resource, image.overrides(resource), broker.config().get())
         .stream()
-        .map(entry -> answer(entry, request))
+        .map(entry -> answer(withDefaultReplicas(entry, image), request))
         .toList();
+  }
+
+  /** Some programs read this setting, and create their topics with so many replicas. */
+  private ConfigEntry withDefaultReplicas(ConfigEntry entry, ClusterImage image) {
+    return entry.name().equals(DEFAULT_REPLICATION_FACTOR.name())
+            && entry.source() == ConfigSource.DEFAULT_CONFIG
+        ? entry.withDefault(Integer.toString(DefaultReplicas.of(image, broker.config().get())))
+        : entry;
   }
 
   private static void requireTopic(ClusterImage image, String name) {

@@ -129,10 +129,11 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             .numPartitions(-1)
             .replicationFactor((short) -1);
       } else if (client.apiVersion() >= FIRST_WITH_CONFIGS) {
-        Map<String, String> configs = new HashMap<>();
+        ConfigResource topic = ConfigResource.topic(created.name());
+        // The controller may have stored a default.
+        Map<String, String> configs = new HashMap<>(broker.image().get().overrides(topic));
         wanted.get(created.name()).configs().forEach(own -> configs.put(own.name(), own.value()));
-        ConfigDescriptions.describe(
-                ConfigResource.topic(created.name()), configs, broker.config().get())
+        ConfigDescriptions.describe(topic, configs, broker.config().get())
             .forEach(entry -> created.configs().add(config(entry)));
       }
     }

@@ -184,6 +184,11 @@ public final class Placement {
     return shortOf.size() == 1 ? shortOf.firstKey() : "";
   }
 
+  /** Partitions with a single replica, without those of internal topics. */
+  public int withOneCopy() {
+    return wanted.getOrDefault(1, 0);
+  }
+
   /** Copies of each partition; 0 when they differ. */
   public int copies() {
     return wanted.size() == 1 ? wanted.firstKey() : 0;

@@ -233,6 +233,24 @@ record Health(
         : new Health(level, said, rest + " " + first + " " + remedy, group, manual);
   }
 
+  /** Any other trouble comes first. A single broker has no place for another replica. */
+  Health withSingleReplicas(Placement placement) {
+    int single = placement.withOneCopy();
+    if (level != Level.OK || single == 0 || placement.image().brokers().size() < 2) {
+      return this;
+    }
+    return new Health(
+            Level.WARN,
+            number(single)
+                + (single == 1 ? " partition has" : " partitions have")
+                + " only one replica.",
+            "One failed disk loses records. The page Doctor has the command that adds replicas. "
+                + rest,
+            group,
+            manual)
+        .withManual("cluster#change-the-replication-factor");
+  }
+
   /**
    * Without current metadata, nothing is known about the health. Unknown controllers forbid the
    * level OK, so call this method last.

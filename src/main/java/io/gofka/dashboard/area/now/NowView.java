@@ -235,7 +235,10 @@ final class NowView implements View {
   }
 
   private JsonObject show(Health known) {
-    Health health = known.withGaps(cluster.gap(Gap.Part.METADATA), cluster.gap(Gap.Part.QUORUM));
+    Health health =
+        known
+            .withSingleReplicas(placement)
+            .withGaps(cluster.gap(Gap.Part.METADATA), cluster.gap(Gap.Part.QUORUM));
     JsonObject shown =
         new JsonObject()
             .put("level", health.level().word())

@@ -96,7 +96,10 @@ final class TopicQuestions {
             Permission.NONE,
             "The brokers that can lead partitions of a new topic.",
             List.of(),
-            asked -> new JsonObject().put("brokers", brokers())));
+            asked ->
+                new JsonObject()
+                    .put("brokers", brokers())
+                    .put("registered", cluster.image().brokers().size())));
   }
 
   private static Call question(

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** Judges whether the partitions survive the loss of a broker or a rack. */
 final class ReplicaChecks {
-  private static final String MORE_REPLICAS = "'gofka topics set-replicas TOPIC --replicas 3'";
+  private static final int ENOUGH_REPLICAS = 3;
 
   private ReplicaChecks() {}
 
@@ -67,12 +67,31 @@ final class ReplicaChecks {
           Cause.SINGLE_REPLICA,
           "Only one replica, so one failed disk loses the records: %s."
               .formatted(Words.named("topic", single)),
-          "With three brokers or more, run " + MORE_REPLICAS + ".");
+          moreReplicas(facts, topics));
     }
     return verdict.orPassed(
         topics.isEmpty()
             ? "There is no topic."
             : "Every partition has a leader and several replicas, all in sync.");
+  }
+
+  /** The one command for all topics that lack replicas, so that each finding names the same. */
+  private static String moreReplicas(ClusterFacts facts, List<TopicLayout> topics) {
+    long registered =
+        facts.cluster().items().stream()
+            .flatMap(cluster -> cluster.nodes().stream())
+            .filter(node -> node.broker().isPresent())
+            .count();
+    long brokers = Math.max(registered, facts.brokers().items().size());
+    boolean takesTwo = brokers == 2 && !topics(topics, it -> it.replicas().size() == 1).isEmpty();
+    int factor = takesTwo ? 2 : ENOUGH_REPLICAS;
+    List<String> names = topics(topics, it -> it.replicas().size() < factor);
+    String words =
+        names.stream().anyMatch(name -> name.startsWith("-"))
+            ? "--replicas " + factor + " -- " + String.join(" ", names)
+            : String.join(" ", names) + " --replicas " + factor;
+    return "%s 'gofka topics set-replicas %s'."
+        .formatted(brokers >= factor ? "Run" : "With three brokers or more, run", words);
   }
 
   private static void judgeLeaders(ClusterFacts facts, List<TopicLayout> topics, Verdict verdict) {
@@ -179,7 +198,9 @@ final class ReplicaChecks {
           Cause.MIN_ISR_TOO_LOW,
           "A record that is acknowledged with acks=all can be on only one disk: %s."
               .formatted(Words.named("topic", low)),
-          "With three replicas, run 'gofka configs set topic TOPIC min.insync.replicas=2'.");
+          topics(topics, it -> minimum.applyAsInt(it) == 1 && hasFewReplicas(it)).isEmpty()
+              ? "Run 'gofka configs set topic TOPIC min.insync.replicas=2'."
+              : moreReplicas(facts, topics));
     }
     List<String> high =
         topics(
@@ -190,7 +211,7 @@ final class ReplicaChecks {
           Cause.MIN_ISR_TOO_HIGH,
           "Records with acks=all need every replica, so the restart of one broker stops writes: %s."
               .formatted(Words.named("topic", high)),
-          "Keep min.insync.replicas below the replication factor: 2, with " + MORE_REPLICAS + ".");
+          "Keep min.insync.replicas below the replication factor: 2, with 'gofka topics set-replicas TOPIC --replicas 3'.");
     }
     List<String> unclean =
         topics(topics, it -> rules.get(it.partition().topic()).electsUncleanly());
@@ -205,6 +226,10 @@ final class ReplicaChecks {
         topics.isEmpty()
             ? "There is no topic."
             : describeSafety(partitions(topics, it -> it.isr().size() <= minimum.applyAsInt(it))));
+  }
+
+  private static boolean hasFewReplicas(PartitionLayout partition) {
+    return partition.replicas().size() < ENOUGH_REPLICAS;
   }
 
   /** The check of the replicas warns of the missing replicas, and has the remedy. */

@@ -90,6 +90,16 @@ class NowViewTest {
   }
 
   @Test
+  void clusterWithSingleReplicasIsNotCalledHealthy() {
+    cluster.image = Placements.withTopic(Placements.cluster(3, Set.of()), "orders", 3, 1);
+    brokers(3);
+    assertEquals(
+        "warn 3 partitions have only one replica. One failed disk loses records. The page Doctor has"
+            + " the command that adds replicas. Every broker answers.",
+        headline());
+  }
+
+  @Test
   void clusterWithDamagedRecordsIsNotCalledHealthy() {
     cluster.image = Placements.withTopic(Placements.cluster(3, Set.of()), "orders", 3, 3);
     brokers(3);

@@ -58,7 +58,7 @@ class MirroredTopicTest {
     for (String name : List.of("clicks", "orders")) {
       var partitions =
           List.of(1, 2).stream()
-              .map(id -> new PartitionImage(List.of(id), List.of(id), id, 0, 0))
+              .map(id -> new PartitionImage(List.of(id, 3 - id), List.of(id, 3 - id), id, 0, 0))
               .toList();
       cluster.image =
           Images.with(

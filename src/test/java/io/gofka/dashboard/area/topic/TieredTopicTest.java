@@ -48,7 +48,7 @@ class TieredTopicTest {
     cluster.image = Images.withBrokers(cluster.image, brokers);
     var partitions =
         List.of(1, 2).stream()
-            .map(id -> new PartitionImage(List.of(id), List.of(id), id, 0, 0))
+            .map(id -> new PartitionImage(List.of(id, 3 - id), List.of(id, 3 - id), id, 0, 0))
             .toList();
     var clicks = new TopicImage(new UUID(1, 1), "clicks", partitions);
     cluster.image =

@@ -276,6 +276,9 @@ class ClusterChecksTest {
   void singleReplicaIsNeverBelowItsMinimum() {
     partition = layout(1, List.of(1), List.of(1));
     assertProblems("WARNING SINGLE_REPLICA", "WARNING MIN_ISR_TOO_LOW");
+    assertEquals(
+        List.of("Run 'gofka topics set-replicas orders --replicas 3'."),
+        findings().stream().flatMap(it -> it.remedy().stream()).distinct().toList());
   }
 
   @Test

@@ -6,10 +6,12 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.StoredMinIsr;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +35,12 @@ public final class MirrorOwnership {
   /** Whether a topic's setting is about this cluster's replicas, so that its value here stays. */
   public static boolean isLocal(String setting) {
     return LOCAL_SETTINGS.contains(setting);
+  }
+
+  /** Whether the topic has a value here that isn't just a default which a controller has stored. */
+  public static boolean hasOwnValue(Map<String, String> overrides, String setting) {
+    return overrides.containsKey(setting)
+        && !StoredMinIsr.isDefault(setting, overrides.get(setting));
   }
 
   /** Whether a setting of a topic follows the source at present. */

@@ -184,10 +184,9 @@ final class MirrorUpdate {
     ConfigResource resource = ConfigResource.topic(local(topic).name());
     Map<String, String> overrides = new TreeMap<>(image.overrides(resource));
     for (MirroredConfig setting : wanted.configs()) {
-      if (MirrorOwnership.isLocal(setting.key())) {
-        // A user may have chosen a value since the sender looked.
-        overrides.putIfAbsent(setting.key(), setting.value());
-      } else {
+      // A user may have chosen a local value since the sender looked.
+      if (!MirrorOwnership.isLocal(setting.key())
+          || !MirrorOwnership.hasOwnValue(overrides, setting.key())) {
         overrides.put(setting.key(), setting.value());
       }
     }

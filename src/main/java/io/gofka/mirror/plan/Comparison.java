@@ -6,6 +6,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Words;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -179,7 +180,7 @@ final class Comparison {
               // A step of its own: a controller of 0.5.0 refuses it.
               Map<String, String> stricter =
                   stricter(source, here.partitions().getFirst().replicationFactor());
-              stricter.keySet().removeAll(current.keySet());
+              stricter.keySet().removeIf(key -> MirrorOwnership.hasOwnValue(current, key));
               if (!stricter.isEmpty()) {
                 steps.add(new Step.SetSettings(name, here.id(), stricter, Set.of()));
               }

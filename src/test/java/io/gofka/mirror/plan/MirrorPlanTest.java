@@ -18,6 +18,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.StoredMinIsr;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.protocol.message.TieredTopicRecord;
@@ -191,6 +192,9 @@ class MirrorPlanTest {
     both.atSource("orders", 1, "min.insync.replicas=3");
     both.setHere("orders", "min.insync.replicas", Optional.of("2"));
     assertEquals(List.of(), steps());
+    both.setHere("orders", "min.insync.replicas", Optional.of(StoredMinIsr.DEFAULT_ONE));
+    assertEquals(
+        List.of(new Step.SetSettings("orders", both.id("orders"), stricter, Set.of())), steps());
   }
 
   @Test

@@ -149,8 +149,10 @@ record PromotionRisks(
       ends.forEach(
           (partition, end) -> {
             if (!starts.containsKey(partition)) {
-              if (end != 0 && (read.isEmpty() || read.contains(partition.topic()))) {
+              if (end != 0 && read.isEmpty()) {
                 unstarted.add(partition);
+              } else if (end != 0 && read.contains(partition.topic())) {
+                unfinished.add(partition.topic()); // It starts at the first record.
               }
             } else if (end < 0 || starts.get(partition) < end) {
               unfinished.add(partition.topic());

@@ -79,11 +79,11 @@ class PromotionRisksTest {
   }
 
   @Test
-  void partitionWithRecordsAndWithoutAStartOffsetMayBeSkippedAfterForce() {
+  void partitionWithRecordsAndWithoutAStartOffsetMayBeRepeated() {
     shareGroups.put("workers", Map.of(ORDERS, 10L));
     ends.put(new TopicPartition("orders", 1), 0L);
     assertEquals(List.of(), forced());
     ends.put(new TopicPartition("orders", 1), 5L);
-    assertEquals(List.of("NO_START_OFFSET workers [orders]"), forced());
+    assertEquals(List.of("SHARE_GROUP workers [orders]"), forced());
   }
 }

@@ -66,12 +66,17 @@ public record StatePartitions(PSortedMap<UUID, Topic> topics) {
       return new Topic(name, initialized, initializing, false);
     }
 
-    /** Those of the topic's partitions that have no state are initializing. */
+    /**
+     * Those of the topic's partitions that have no state are initializing. In a topic that the
+     * group already reads, they start at their first record: {@code share.auto.offset.reset} would
+     * skip what was sent to added partitions before a member fetched from them.
+     */
     Topic withAllOf(int numPartitions) {
+      long startOffset = numPartitions() > 0 ? 0 : ShareState.NOT_SET;
       Topic whole = this;
       for (int index = 0; index < numPartitions; index++) {
         if (!initialized.contains(index) && !initializing.containsKey(index)) {
-          whole = whole.withInitializing(index, ShareState.NOT_SET);
+          whole = whole.withInitializing(index, startOffset);
         }
       }
       return whole;

@@ -132,6 +132,23 @@ class ShareGroupTest {
   }
 
   @Test
+  void addedPartitionStartsAtItsFirstRecordAlsoUnderTheNextCoordinator() {
+    world.settle("a", "t");
+    driver.topic("t", 3);
+    world.beat("a");
+    driver.failOver();
+    world.settle("a");
+
+    assertEquals(List.of(-1L, -1L, 0L), startOffsets(topicId, 3));
+  }
+
+  private List<Long> startOffsets(UUID topic, int partitions) {
+    return IntStream.range(0, partitions)
+        .mapToObj(index -> world.stored.get(new PartitionId(topic, index)).startOffset())
+        .toList();
+  }
+
+  @Test
   void topicThatIsCreatedAgainGetsNewState() {
     world.beat("a", "t");
     driver.deleteTopic("t");

@@ -57,7 +57,7 @@ class ShareOffsetsTest {
         altered(request).failed());
 
     assertEquals(partitions(topicId, 2), world.settle("a", "t"));
-    assertEquals(List.of(7L, -1L), List.of(startOffset(first), startOffset(second)));
+    assertEquals(List.of(7L, 0L), List.of(startOffset(first), startOffset(second)));
   }
 
   @Test

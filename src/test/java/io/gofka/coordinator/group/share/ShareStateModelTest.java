@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Members, administrators, failovers, and operations that reach the share coordinator late or
  * twice. Whenever a member is told to read a partition, its state exists, and its start offset is
- * where members left it or where an administrator has put it since.
+ * where members left it or where an administrator has put it since, or 0 if the administrator has
+ * only set that of the topic's other partition.
  */
 class ShareStateModelTest {
   @Test
@@ -62,9 +63,10 @@ class ShareStateModelTest {
     private final List<StateOperation> everSent = new ArrayList<>();
     private final Map<PartitionId, Set<Long>> possible = new HashMap<>();
     private final Map<PartitionId, Change> latest = new HashMap<>();
+    private final Set<PartitionId> altered = new HashSet<>();
     private OptionalLong heartbeat = OptionalLong.empty();
     private int memberEpoch;
-    private long nextOffset;
+    private long nextOffset = 1;
     private int numUses;
 
     private record Change(long requestId, long startOffset) {}
@@ -134,6 +136,7 @@ class ShareStateModelTest {
       if (kind < 2) {
         PartitionId partition = new PartitionId(topicId, kind);
         long offset = nextOffset++;
+        altered.add(partition);
         onAsked(Set.of(partition), new Change(world.alter(Map.of(partition, offset)), offset));
       } else {
         onAsked(
@@ -198,8 +201,12 @@ class ShareStateModelTest {
     private void use(PartitionId partition) {
       ShareState state = world.stored.get(partition);
       assertNotNull(state, "seed " + seed);
+      boolean isAdded =
+          state.startOffset() == 0
+              && possibleIn(partition).contains(-1L)
+              && altered.stream().anyMatch(other -> !other.equals(partition));
       assertTrue(
-          possibleIn(partition).contains(state.startOffset()),
+          isAdded || possibleIn(partition).contains(state.startOffset()),
           "seed %s: %s is none of %s".formatted(seed, state.startOffset(), possibleIn(partition)));
       world.consumed(partition, nextOffset, 0);
       possible.put(partition, new HashSet<>(Set.of(nextOffset++)));

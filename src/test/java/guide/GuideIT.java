@@ -140,7 +140,6 @@ class GuideIT {
     Set<Order> valid = send(5);
     valid.remove(order(3));
     List<Order> charged = new CopyOnWriteArrayList<>();
-    Queues.beginAtTheStart(kafka);
 
     try (Gofka worker = Gofka.connect(FIXTURE.bootstrap())) {
       Queues.charge(

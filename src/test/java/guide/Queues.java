@@ -7,15 +7,6 @@ import io.smallrye.mutiny.Multi;
 import java.util.Map;
 
 class Queues extends Shop {
-  static void beginAtTheStart(Gofka kafka) {
-    kafka
-        .admin()
-        .ensureSettings(
-            ConfigResource.group("charging"), Map.of("share.auto.offset.reset", "earliest"))
-        .await()
-        .indefinitely();
-  }
-
   static void charge(Gofka kafka, Payments payments) {
     kafka
         .consume(ORDERS)

@@ -78,8 +78,8 @@ public interface ConsumerBuilder<T> {
    * so that the policy ends whatever that limit is. The end rejects it, except that {@link
    * FailurePolicy#stop()} releases it. Locks are renewed while a handler runs.
    *
-   * <p>A new queue begins where its setting {@code share.auto.offset.reset} says, by default at the
-   * end. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
+   * <p>A new queue begins at the earliest record, unless the group sets {@code
+   * share.auto.offset.reset}; on Apache Kafka, that setting's default applies. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
    * RunningConsumer#pausePartitions} fail with an {@link IllegalStateException}.
    *
    * <p>The member acquires about as many records as its free handlers can take, or 100 ms of work

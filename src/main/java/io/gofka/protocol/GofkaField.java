@@ -30,7 +30,12 @@ public final class GofkaField<T> {
      * In a DescribeShareGroupOffsets request for one group: asks any broker for {@link
      * #STOPPED_PARTITIONS} in place of the offsets.
      */
-    ASKS_STOPPED_PARTITIONS;
+    ASKS_STOPPED_PARTITIONS,
+    /**
+     * In a ShareGroupHeartbeat: the group starts at the first record of a topic that it hasn't
+     * read, unless it has a {@code share.auto.offset.reset} of its own.
+     */
+    STARTS_AT_EARLIEST;
 
     public List<RawTaggedField> fields() {
       return withText("");

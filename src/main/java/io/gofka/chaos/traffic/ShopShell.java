@@ -115,15 +115,8 @@ public final class ShopShell {
         .call(() -> pause(OPEN_MS));
   }
 
-  /** A share group would also get the parcels of aborted transactions, unless it is told not to. */
   private Uni<Void> deliver(Gofka kafka) {
-    return kafka
-        .admin()
-        .ensureSettings(
-            ConfigResource.group(COURIERS), Map.of("share.isolation.level", "read_committed"))
-        .chain(
-            () ->
-                kafka.consume(PARCELS).queue(COURIERS).start(parcel -> pause(DELIVER_MS)).closed());
+    return kafka.consume(PARCELS).queue(COURIERS).start(parcel -> pause(DELIVER_MS)).closed();
   }
 
   private static Uni<Void> report(Gofka kafka) {

@@ -164,7 +164,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       names = "--queue",
       paramLabel = "GROUP",
       description =
-          "Consume as a member of this share group, until Ctrl-C. Accepts each record that it has printed. 'gofka groups set-queue' sets where a new queue begins.")
+          "Consume as a member of this share group, until Ctrl-C. Accepts each record that it has printed. A new queue begins at the earliest record.")
   private String queue;
 
   private Tools tools;

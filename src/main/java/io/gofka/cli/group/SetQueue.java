@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Example:",
-      "  gofka groups set-queue workers --from earliest --key-order --backoff 10s"
+      "  gofka groups set-queue workers --key-order --backoff 10s"
     })
 final class SetQueue implements Callable<Integer> {
   private static final int LOWEST_DELIVERY_LIMIT = 2;
@@ -60,7 +60,7 @@ final class SetQueue implements Callable<Integer> {
       names = "--from",
       paramLabel = "POSITION",
       description =
-          "Where it starts in partitions that it hasn't read: earliest, latest, or an age such as 1h.")
+          "Where it starts in topics that it hasn't read: earliest, latest, or an age such as 1h.")
   private String from;
 
   @Option(

@@ -109,8 +109,8 @@ record PromotionRisks(
     }
     risks.addAll(ofShareGroups(true));
     String uncopied =
-        "A share group without start offsets here begins at the end of a topic, unless its"
-            + " share.auto.offset.reset is earliest.";
+        "With Kafka's clients, a share group without start offsets here begins at the end of a"
+            + " topic, unless its share.auto.offset.reset is earliest.";
     risks.add(new Risk(Kind.UNCOPIED_SHARE_GROUPS, "", List.copyOf(promoted()), uncopied));
     return risks;
   }
@@ -162,7 +162,7 @@ record PromotionRisks(
         String format =
             "Share group %s has no start offset in "
                 + Counts.of(unstarted.size(), "partition")
-                + " of %s. If it reads there, it skips the records, unless its share.auto.offset.reset is earliest.";
+                + " of %s. If Kafka's clients read there, it skips the records, unless its share.auto.offset.reset is earliest.";
         skips.add(Risk.of(Kind.NO_START_OFFSET, group.getKey(), topicsOf(unstarted), format));
       }
       if (!unfinished.isEmpty()) {

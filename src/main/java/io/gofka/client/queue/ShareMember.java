@@ -1,5 +1,6 @@
 package io.gofka.client.queue;
 
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
@@ -108,7 +109,8 @@ final class ShareMember {
     return new ShareGroupHeartbeatRequest()
         .groupId(group)
         .memberId(memberId)
-        .memberEpoch(memberEpoch);
+        .memberEpoch(memberEpoch)
+        .unknownTaggedFields(Flag.STARTS_AT_EARLIEST.fields());
   }
 
   private Future<ShareGroupHeartbeatResponse> send(ShareGroupHeartbeatRequest request) {

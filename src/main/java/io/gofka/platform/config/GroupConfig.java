@@ -49,6 +49,11 @@ public final class GroupConfig implements ConfigValues {
     return broker;
   }
 
+  /** Whether the group has a value of its own, which may equal the default. */
+  public boolean isOwn(ConfigKey<?> key) {
+    return key.overrideIn(overrides).isPresent();
+  }
+
   @Override
   @SuppressWarnings("unchecked") // A group setting has the type of its default and of its limits.
   public <T> Optional<T> find(ConfigKey<T> key) {

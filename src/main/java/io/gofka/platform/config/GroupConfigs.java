@@ -95,15 +95,15 @@ public final class GroupConfigs {
               new ValueRule(
                   "earliest, latest or by_duration:PnDTnHnMn.nS",
                   value -> offsetReset((String) value))),
-          "Where a share group starts in a partition that it hasn't read: earliest, latest,"
+          "Where a share group starts in a topic that it hasn't read: earliest, latest,"
               + " or by_duration: followed by an ISO 8601 duration, which starts that long"
-              + " ago.");
+              + " ago. Unless it is set, Gofka's client and command start at earliest.");
 
   public static final ConfigKey<String> SHARE_ISOLATION_LEVEL =
       GROUP_KEYS.add(
           ofText(
               "share.isolation.level",
-              "read_uncommitted",
+              "read_committed",
               oneOf("read_committed", "read_uncommitted")),
           "Whether a share group also reads records of transactions that were not committed.");
 

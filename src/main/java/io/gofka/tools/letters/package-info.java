@@ -9,7 +9,7 @@
  *
  * <h2>Why a letter arrives once</h2>
  *
- * <p>Transactions would not do: by default, share groups and Kafka's consumers also get aborted
+ * <p>Transactions would not do: by default, Kafka's consumers also get aborted
  * records. Instead, each dead-letter topic has a journal, the topic {@code __sent_back.TOPIC}.
  *
  * <ol>

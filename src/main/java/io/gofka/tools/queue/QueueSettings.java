@@ -1,5 +1,6 @@
 package io.gofka.tools.queue;
 
+import java.util.function.Predicate;
 import io.gofka.client.Setting;
 import io.gofka.common.SettingValues;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.function.Function;
  * The main settings of a share group. A setting that the cluster lacks is off.
  *
  * @param start the value of {@code share.auto.offset.reset}
+ * @param startDependsOnClient whether Gofka's client starts at earliest instead
  * @param deliveryLimit empty if only the brokers have that setting, as in Kafka 4.2
  * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
  * @param deadLetterProblem why the dead-letter topic takes no letters, as in "doesn't exist"; empty
@@ -20,6 +22,7 @@ import java.util.function.Function;
  */
 public record QueueSettings(
     String start,
+    boolean startDependsOnClient,
     boolean keyOrder,
     long backoffMs,
     long maxBackoffMs,
@@ -31,6 +34,8 @@ public record QueueSettings(
   /** Begins a start that lies an ISO 8601 duration back. */
   public static final String BY_DURATION = "by_duration:";
 
+  private static final String START = "share.auto.offset.reset";
+  private static final String KEY_ORDER = "gofka.share.key.order";
   private static final String BACKOFF_MS = "gofka.share.retry.backoff.ms";
 
   /**
@@ -43,9 +48,15 @@ public record QueueSettings(
                 .or(() -> Optional.ofNullable(all.get(name)).flatMap(Setting::value))
                 .map(String::trim)
                 .filter(text -> !text.isEmpty());
+    Predicate<String> isDefault =
+        name ->
+            !changed.containsKey(name)
+                && all.containsKey(name)
+                && all.get(name).source() == Setting.Source.DEFAULT;
     return new QueueSettings(
-        value.apply("share.auto.offset.reset").orElse("latest"),
-        value.apply("gofka.share.key.order").map(Boolean::valueOf).orElse(false),
+        value.apply(START).orElse("latest"),
+        all.containsKey(KEY_ORDER) && isDefault.test(START), // Only Gofka has a key order.
+        value.apply(KEY_ORDER).map(Boolean::valueOf).orElse(false),
         value.apply(BACKOFF_MS).map(Long::valueOf).orElse(0L),
         value.apply("gofka.share.retry.backoff.max.ms").map(Long::valueOf).orElse(0L),
         value.apply("share.delivery.count.limit").map(Integer::valueOf),
@@ -60,6 +71,7 @@ public record QueueSettings(
   QueueSettings withDeadLetterProblem(String problem) {
     return new QueueSettings(
         start,
+        startDependsOnClient,
         keyOrder,
         backoffMs,
         maxBackoffMs,
@@ -72,7 +84,7 @@ public record QueueSettings(
   /** For people: each setting's label with its value, in the order in which they are shown. */
   public Map<String, String> inWords() {
     Map<String, String> words = new LinkedHashMap<>();
-    words.put("Start", startInWords() + ", in partitions that it hasn't read");
+    words.put("Start", startInWords() + ", in topics that it hasn't read");
     words.put("Key order", keyOrder ? "on" : "off");
     words.put(
         "Backoff",
@@ -89,6 +101,9 @@ public record QueueSettings(
   }
 
   private String startInWords() {
+    if (startDependsOnClient) {
+      return "earliest with Gofka's client, latest with Kafka's";
+    }
     try {
       return start.startsWith(BY_DURATION)
           ? time(Duration.parse(start.substring(BY_DURATION.length())).toMillis()) + " ago"

@@ -73,7 +73,7 @@ class QueueCommandsTest {
     assertEquals(
         List.of(
             "Queue 'mail' is set up.",
-            "Start:        1 hour ago, in partitions that it hasn't read",
+            "Start:        1 hour ago, in topics that it hasn't read",
             "Key order:    on",
             "Backoff:      10 seconds, doubling up to 15 minutes",
             "Deliveries:   at most 3",

@@ -96,7 +96,7 @@ class GroupConfigTest {
             Map.of("consumer.session.timeout.ms", "soon", "share.isolation.level", "strict"),
             Map.of());
     assertEquals(45_000, config.get(SESSION_TIMEOUT_MS.get(GroupType.CONSUMER)));
-    assertEquals("read_uncommitted", config.get(GroupConfigs.SHARE_ISOLATION_LEVEL));
+    assertEquals("read_committed", config.get(GroupConfigs.SHARE_ISOLATION_LEVEL));
   }
 
   @Test

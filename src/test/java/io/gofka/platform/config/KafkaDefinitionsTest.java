@@ -27,6 +27,7 @@ class KafkaDefinitionsTest {
           "listeners", "PLAINTEXT://127.0.0.1:9092",
           "log.dir", "./data",
           "sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN",
+          "share.isolation.level", "read_committed",
           "node.id", "1",
           "broker.id", "1",
           "broker.heartbeat.interval.ms", "250",
@@ -138,7 +139,8 @@ class KafkaDefinitionsTest {
     assertEquals(new TreeSet<>(GroupConfig.CONFIG_DEF.names()), names(GroupConfigs.KEYS));
     for (ConfigKey<?> key : KafkaKeys.of(GroupConfigs.KEYS)) {
       ConfigDef.ConfigKey their = GroupConfig.CONFIG_DEF.configKeys().get(key.name());
-      assertEquals(describe(their, defaultText(their), "read-only"), describe(key));
+      String defaultText = OTHER_DEFAULTS.getOrDefault(key.name(), defaultText(their));
+      assertEquals(describe(their, defaultText, "read-only"), describe(key));
     }
     Map<String, List<String>> theirs = new TreeMap<>();
     GroupConfig.ALL_GROUP_CONFIG_SYNONYMS.forEach(

@@ -46,7 +46,8 @@ final class QueueMember extends Client {
         name,
         memberEpoch,
         profile(Optional.empty()),
-        Optional.of(List.of(AllGroups.QUEUE)).filter(topics -> full));
+        Optional.of(List.of(AllGroups.QUEUE)).filter(topics -> full),
+        false);
   }
 
   private void heartbeat() {

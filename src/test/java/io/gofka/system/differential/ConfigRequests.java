@@ -108,6 +108,12 @@ final class ConfigRequests implements Requests {
                       && (it.parent().kafka().path("configSource").asInt() == SET_FOR_ONE_BROKER
                           || it.parent().gofka().path("configSource").asInt()
                               == SET_FOR_ONE_BROKER)),
+          Deviation.inAnswer(
+              "`share.isolation.level` is",
+              it ->
+                  it.path().matches(".*configs(.synonyms)?.value")
+                      && it.nearest("name").equals("share.isolation.level")
+                      && it.gofka().asText().equals("read_committed")),
           Deviation.inState(
               "store a name for dead letters",
               it ->

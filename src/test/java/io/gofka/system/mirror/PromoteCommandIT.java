@@ -74,8 +74,8 @@ class PromoteCommandIT {
     both.source.send(Map.of(), "jobs", 600);
     get(both.source.admin().alterShareGroupOffsets("jobs", Map.of(JOBS, 100L)).all());
     get(both.source.admin().alterShareGroupOffsets("beyond", Map.of(JOBS, 900L)).all());
-    var committed = new ConfigEntry("share.isolation.level", "read_committed");
-    var change = List.of(new AlterConfigOp(committed, AlterConfigOp.OpType.SET));
+    var uncommitted = new ConfigEntry("share.isolation.level", "read_uncommitted");
+    var change = List.of(new AlterConfigOp(uncommitted, AlterConfigOp.OpType.SET));
     get(both.source.admin().incrementalAlterConfigs(Map.of(WORKERS, change)).all());
     try (var producer = both.source.producer(Map.of())) {
       for (String topic : List.of("bookmarks", "prices", "shop-counts-changelog")) {
@@ -162,7 +162,7 @@ class PromoteCommandIT {
         A transaction in orders may be committed in one partition, and aborted or missing in another.
         Group ahead may read records of orders again. If it writes to mirrored topics, its last results may be missing there.
         Share group jobs gets all records of jobs from its start offsets on, also those that it has finished.
-        A share group without start offsets here begins at the end of a topic, unless its share.auto.offset.reset is earliest.
+        With Kafka's clients, a share group without start offsets here begins at the end of a topic, unless its share.auto.offset.reset is earliest.
         The source last answered N ago; 0 records were missing then. Later ones are lost as well.
         Promote 5 topics: bookmarks, jobs, orders, prices, shop-counts-changelog.
         Aborted 1 open transaction: producer %s, in orders-1 from offset 0.
@@ -185,7 +185,7 @@ class PromoteCommandIT {
           ShareQueue.accept(worker, 500).stream().map(ConsumerRecord::offset).toList());
     }
     var settings = get(both.target.admin().describeConfigs(List.of(WORKERS)).all()).get(WORKERS);
-    assertEquals("read_committed", settings.get("share.isolation.level").value());
+    assertEquals("read_uncommitted", settings.get("share.isolation.level").value());
   }
 
   private static long start(String shareGroup) throws Exception {

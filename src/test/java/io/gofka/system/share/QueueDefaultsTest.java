@@ -1,5 +1,11 @@
 package io.gofka.system.share;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.gofka.support.Hang;
+import io.gofka.client.Topic;
+import io.gofka.client.Gofka;
+import io.gofka.cli.CommandLineCalls;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.TestNode;
@@ -63,6 +69,60 @@ class QueueDefaultsTest {
       jobs.add(job);
     }
     return jobs;
+  }
+
+  private void sendAborted(String job) throws Exception {
+    var producer = NODE.producer(Map.of("transactional.id", queue.name));
+    producer.initTransactions();
+    producer.beginTransaction();
+    producer.send(new ProducerRecord<>(queue.name, job)).get();
+    producer.abortTransaction();
+  }
+
+  private static String gofka(String line) {
+    var calls = new CommandLineCalls();
+    String all = line + " --timeout 600 -b " + NODE.address();
+    assertEquals(0, calls.run(List.of(all.split(" ", -1))), calls.err::toString);
+    return calls.out.toString();
+  }
+
+  @Test
+  void newQueueOfTheClientOrTheCommandGetsTheEarlierJobsUnlessTheyWereAborted() throws Exception {
+    sendAborted("aborted");
+    queue.send("early");
+
+    try (Gofka kafka = Gofka.connect(NODE.address())) {
+      var jobs = kafka.consume(Topic.ofStrings(queue.name)).queue(queue.name).stream();
+      assertEquals("early", Hang.await(jobs.toUni()).item().value());
+    }
+    assertEquals("early", gofka("consume %1$s --queue %1$s-2 --limit 1".formatted(queue.name)).strip());
+  }
+
+  @Test
+  void kafkasClientStartsAtTheEndAndGetsNoAbortedJob() throws Exception {
+    queue.send("early");
+    try (var member = startedMember()) {
+      sendAborted("aborted");
+      queue.send("late");
+
+      assertEquals(Set.of("late"), accept(member, 1));
+    }
+  }
+
+  @Test
+  void startThatTheGroupSetsHoldsForGofkasClient() throws Exception {
+    queue.send("early");
+    assertTrue(gofka("groups set-queue --backoff 0 " + queue.name).contains("earliest with Gofka's"));
+    assertTrue(gofka("groups set-queue --from latest " + queue.name).contains("  latest, in topics"));
+
+    try (Gofka kafka = Gofka.connect(NODE.address())) {
+      List<String> done = new CopyOnWriteArrayList<>();
+      kafka.consume(Topic.ofStrings(queue.name)).queue(queue.name).startBlocking(job -> done.add(job.value()));
+      queue.awaitStartOffset(1);
+      queue.send("late");
+      queue.awaitStartOffset(2);
+      assertEquals(List.of("late"), done);
+    }
   }
 
   @Test

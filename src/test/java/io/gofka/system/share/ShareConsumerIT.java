@@ -196,7 +196,7 @@ class ShareConsumerIT {
 
   @Test
   void readUncommittedDeliversAbortedRecordsButNoMarkers() throws Exception {
-    queue.create(Map.of());
+    queue.create(Map.of()).set("share.isolation.level", "read_uncommitted");
     try (var producer = transactional()) {
       write(producer, "aborted");
       producer.abortTransaction();

@@ -1,5 +1,6 @@
 package io.gofka.broker.api.share;
 
+import io.gofka.protocol.GofkaField.Flag;
 import static io.gofka.broker.api.group.HeartbeatFields.require;
 
 import io.gofka.broker.api.ApiHandler;
@@ -56,7 +57,8 @@ public final class ShareGroupHeartbeatHandler implements ApiHandler<ShareGroupHe
             request.memberId(),
             request.memberEpoch(),
             HeartbeatFields.client(null, request.rackId(), context),
-            topics);
+            topics,
+            Flag.STARTS_AT_EARLIEST.isIn(request.unknownTaggedFields()));
     return broker
         .bus()
         .request(GroupAddresses.SHARE_GROUP_HEARTBEAT, heartbeat)

@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.share;
 
+import io.gofka.coordinator.share.state.ShareState;
+import io.gofka.platform.config.GroupConfigs;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -80,7 +82,7 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
       return leave(step, beat);
     }
     Member<ShareProfile, PartitionId> member = admit(step, beat, heartbeat::profile);
-    maybeInitialize(step);
+    maybeInitialize(step, heartbeat);
     return reconcile(step, member, beat);
   }
 
@@ -106,7 +108,7 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
   // ---- the state of the partitions
 
   /** Begins to initialize the subscribed partitions in which the group has no state. */
-  private void maybeInitialize(Step<GroupRecord> step) {
+  private void maybeInitialize(Step<GroupRecord> step, ShareHeartbeat heartbeat) {
     ClusterImage image = table().image();
     if (image.metadataOffset() == checkedImageOffset) {
       return;
@@ -119,7 +121,7 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
       Optional<TopicImage> found = image.topic(name);
       Topic known = found.map(topic -> before.topic(topic.id(), name)).orElse(Topic.named(name));
       if (found.isPresent() && known.numPartitions() < found.get().partitions().size()) {
-        Topic whole = known.withAllOf(found.get().partitions().size());
+        Topic whole = known.withAllOf(found.get().partitions().size(), startOffset(known, heartbeat));
         long more = whole.sizeBytes() - known.sizeBytes();
         if (more <= room) {
           room -= more;
@@ -137,6 +139,18 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
           state.isChanging(groupId()) ? waitUntilMs : step.nowMs() + MAX_WAIT_FOR_STATE_MS;
       state.change(step, groupId(), wanted);
     }
+  }
+
+  /**
+   * Where partitions without state start. In a topic that the group already reads, they were added,
+   * and {@code share.auto.offset.reset} would skip what they got before a member's first fetch.
+   */
+  private long startOffset(Topic known, ShareHeartbeat heartbeat) {
+    boolean fromFirstRecord =
+        known.numPartitions() > 0
+            || (heartbeat.startsAtEarliest()
+                && !config().isOwn(GroupConfigs.SHARE_AUTO_OFFSET_RESET));
+    return fromFirstRecord ? 0 : ShareState.NOT_SET;
   }
 
   private void reportFull(Step<GroupRecord> step, String topic) {

@@ -13,13 +13,16 @@ import java.util.TreeSet;
  * {@link MemberHeartbeat.Answer}.
  *
  * @param topics empty if they are as in the last heartbeat; the same goes for the client's rack
+ * @param startsAtEarliest whether the member's client has that default for topics that the group
+ *     hasn't read
  */
 public record ShareHeartbeat(
     String groupId,
     String memberId,
     int memberEpoch,
     Profile.Client client,
-    Optional<List<String>> topics) {
+    Optional<List<String>> topics,
+    boolean startsAtEarliest) {
   /** The member claims no partitions, so it never has to confirm a revocation. */
   MemberHeartbeat<PartitionId> beat() {
     return new MemberHeartbeat<>(memberId, memberEpoch, Optional.empty(), Optional.of(Set.of()));

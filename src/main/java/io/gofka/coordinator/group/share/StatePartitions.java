@@ -66,13 +66,8 @@ public record StatePartitions(PSortedMap<UUID, Topic> topics) {
       return new Topic(name, initialized, initializing, false);
     }
 
-    /**
-     * Those of the topic's partitions that have no state are initializing. In a topic that the
-     * group already reads, they start at their first record: {@code share.auto.offset.reset} would
-     * skip what was sent to added partitions before a member fetched from them.
-     */
-    Topic withAllOf(int numPartitions) {
-      long startOffset = numPartitions() > 0 ? 0 : ShareState.NOT_SET;
+    /** Those of the topic's partitions that have no state are initializing. */
+    Topic withAllOf(int numPartitions, long startOffset) {
       Topic whole = this;
       for (int index = 0; index < numPartitions; index++) {
         if (!initialized.contains(index) && !initializing.containsKey(index)) {

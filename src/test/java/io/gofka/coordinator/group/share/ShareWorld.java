@@ -47,7 +47,8 @@ final class ShareWorld {
             memberId,
             epoch,
             client,
-            Optional.of(List.of(topics)).filter(some -> !some.isEmpty()));
+            Optional.of(List.of(topics)).filter(some -> !some.isEmpty()),
+            false);
     return driver.request((groups, step, id) -> groups.shares().heartbeat(step, id, heartbeat));
   }
 

@@ -72,11 +72,11 @@ public interface ConsumerBuilder<T> {
    * key come one after the other, also across members. One handler runs at a time, or as many as
    * {@link #concurrency} says.
    *
-   * <p>A record is accepted when its handler succeeds. After a failure it is released, and comes
-   * again at any member, up to the broker's {@code share.delivery.count.limit}, 5 by default. With
-   * a {@link FailurePolicy}, it is released at most once and then tried again at the same member,
-   * so that the policy ends whatever that limit is. The end rejects it, except that {@link
-   * FailurePolicy#stop()} releases it. Locks are renewed while a handler runs.
+   * <p>A record is accepted when its handler succeeds. After a failure it is tried again, as {@link
+   * #onFailure} says: it is released at most once, and then stays with its member, so the broker's
+   * {@code share.delivery.count.limit} doesn't end the tries. The end of a {@link FailurePolicy}
+   * rejects it, except that {@link FailurePolicy#stop()} releases it. Locks are renewed while a
+   * handler runs or waits for its next try.
    *
    * <p>A new queue begins at the earliest record, unless the group sets {@code
    * share.auto.offset.reset}; on Apache Kafka, that setting's default applies. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
@@ -86,8 +86,6 @@ public interface ConsumerBuilder<T> {
    * if the handlers are fast. A cluster without share groups gives {@code Refused}.
    *
    * <ul>
-   *   <li>Without a policy, a failed record is released after a pause of 200 ms, which doubles with
-   *       each attempt.
    *   <li>With {@code stop()}, a failed record stays locked from its first delivery on.
    *   <li>While a record stays locked, the queue reads at most {@code
    *       share.partition.max.record.locks} records ahead of it in its partition.

@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  * Decides what a member of a share group fetches, hands to its handlers and acknowledges. Events go
  * in with the time; after them, {@link #next} returns what has to be done.
  *
- * <p>A record is accepted only after its handler has succeeded. After a failure it stays locked for
- * a pause and is then released, so that a short outage doesn't use up its deliveries at once. The
- * policy counts the broker's deliveries, so attempts at other members count, too.
+ * <p>A record is accepted only after its handler has succeeded. After its first failure it stays
+ * locked for a pause and is then released, so that another member may try it. The policy counts the
+ * broker's deliveries, so attempts at other members count, too.
  *
  * <p>The broker gives up a record that is released at its delivery limit, and tells members neither
- * that nor the limit. So under a policy, a delivery that may be the last is not released after a
- * failure: it stays locked, and is tried again here until the policy ends. So does a record whose
- * codec can't work now, until that is over.
+ * that nor the limit. So a delivery that may be the last is not released after a failure: it stays
+ * locked, and is tried again here until it succeeds or the policy ends. So does a record whose codec
+ * can't work now, until that is over.
  */
 public final class QueueCore {
   /** Records in one answer of a broker. */
@@ -313,8 +313,7 @@ public final class QueueCore {
 
   private boolean mayRelease(HeldRecord failed) {
     return switch (end) {
-      case NONE -> true;
-      case DEAD_LETTER, SKIP -> failed.deliveryCount < LOWEST_DELIVERY_LIMIT;
+      case NONE, DEAD_LETTER, SKIP -> failed.deliveryCount < LOWEST_DELIVERY_LIMIT;
       case STOP -> false; // Stopping releases it, and it needs a delivery after that.
     };
   }

@@ -183,7 +183,6 @@ class QueueCoreTest {
     assertEquals(Map.of(JOBS, List.of(new Range(0, 0, AckType.RELEASE))), request.acks());
   }
 
-  /** The broker would give the record up after a few releases, also without a policy. */
   @Test
   void recordWhoseCodecIsAwayUsesUpNoDeliveries() {
     start(Order.KEY, 1, HandlerPolicy.FOREVER);
@@ -214,6 +213,20 @@ class QueueCoreTest {
     }
 
     assertEquals(Kind.DEAD_LETTER, decided(QueueTask.class).get(0).kind());
+  }
+
+  @Test
+  void deliveryThatMayBeTheLastIsKeptUntilItSucceedsWithoutAPolicy() {
+    start(Order.KEY, 1, HandlerPolicy.FOREVER);
+    deliver(1, 2);
+
+    for (int attempt = 2; attempt <= 4; attempt++) {
+      failAndWait(decided(QueueTask.class).get(0));
+      assertNothingIsAcknowledged();
+    }
+    core.onDone(decided(QueueTask.class).get(0), AckType.ACCEPT, nowMs);
+
+    assertAcknowledges(new Range(0, 0, AckType.ACCEPT));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.system.share;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import io.gofka.support.Hang;
 import io.gofka.client.Topic;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A queue loses no job although neither the node, the topic nor the group has a setting. */
 @InCi
 class QueueDefaultsTest {
+  private static final int DELIVERY_LIMIT = 5;
+
   @RegisterExtension static final TestNode NODE = TestNode.inMemory();
 
   private final ShareQueue queue = new ShareQueue(NODE.address());
@@ -123,6 +126,27 @@ class QueueDefaultsTest {
       queue.awaitStartOffset(2);
       assertEquals(List.of("late"), done);
     }
+  }
+
+  @Test
+  void handlerIsTriedAgainBeyondTheDeliveryLimit() throws Exception {
+    queue.send("a", "b");
+    Map<String, Integer> tries = new ConcurrentHashMap<>();
+
+    try (Gofka kafka = Gofka.connect(NODE.address())) {
+      kafka
+          .consume(Topic.ofStrings(queue.name))
+          .queue(queue.name)
+          .startBlocking(
+              job -> {
+                if (tries.merge(job.value(), 1, Integer::sum) <= DELIVERY_LIMIT) {
+                  throw new IllegalStateException("the database is away");
+                }
+              });
+      queue.awaitStartOffset(2);
+    }
+
+    assertEquals(Map.of("a", DELIVERY_LIMIT + 1, "b", DELIVERY_LIMIT + 1), tries);
   }
 
   @Test

@@ -271,7 +271,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Members of a share group keep failing on some records."
-          description: "They are in the group's dead-letter topic; without one, the leader's log names them."
+          description: "They are in the group's dead-letter topic, by default dlq.GROUP. `gofka records send-back` returns them."
       - alert: GofkaDeadLettersWaiting
         expr: sum by (job) (gofka_share_dead_letters_waiting) > 0
         for: 5m

@@ -1,10 +1,8 @@
 package guide;
 
-import io.gofka.client.ConfigResource;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.smallrye.mutiny.Multi;
-import java.util.Map;
 
 class Queues extends Shop {
   static void charge(Gofka kafka, Payments payments) {

@@ -79,8 +79,9 @@ public interface ConsumerBuilder<T> {
    * handler runs or waits for its next try.
    *
    * <p>A new queue begins at the earliest record, unless the group sets {@code
-   * share.auto.offset.reset}; on Apache Kafka, that setting's default applies. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
-   * RunningConsumer#pausePartitions} fail with an {@link IllegalStateException}.
+   * share.auto.offset.reset}; on Apache Kafka, that setting's default applies. {@link #instanceId},
+   * {@link #startTransactional}, {@code seek} and {@link RunningConsumer#pausePartitions} fail with
+   * an {@link IllegalStateException}.
    *
    * <p>The member acquires about as many records as its free handlers can take, or 100 ms of work
    * if the handlers are fast. A cluster without share groups gives {@code Refused}.

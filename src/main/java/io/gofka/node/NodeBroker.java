@@ -277,7 +277,7 @@ final class NodeBroker {
                         shards,
                         kafka,
                         node.clock(),
-                        (topic, now) -> InternalTopicShell.createForDeadLetters(bus, topic, now))),
+                        topic -> InternalTopicShell.create(bus, topic))),
             () -> stages.control(new TransactionRouterVerticle(bus, brokerId, shards)),
             () ->
                 stages.control(

@@ -29,8 +29,7 @@ record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerCo
     loop.start(new ShareCoordinatorVerticle(new FarBus(bus, broker), id, shards, config, broker));
     loop.start(
         new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
-    loop.start(
-        new DeadLetterVerticle(bus, id, shards, config, broker, (topic, now) -> noCreation()));
+    loop.start(new DeadLetterVerticle(bus, id, shards, config, broker, topic -> noCreation()));
     loop.start(
         new SharePartitionsVerticle(bus, 0, shards, id, config, broker, new SharePartitionCount()));
   }

@@ -1,6 +1,5 @@
 package io.gofka.chaos.traffic;
 
-import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewRecord;
 import io.gofka.client.NewTopic;

@@ -48,7 +48,6 @@ final class LossWarnings {
       connection.await(tools.settings().validate(of, set, removed));
       checkPattern(connection, tools, ProtectedTopics.ruleIn(set).withoutExceptions());
     }
-    connection.await(DeadLetterWarnings.of(tools, of, set, removed)).ifPresent(connection::warn);
     Losses losses =
         new LossCheck(tools, connection.timeout())
             .ofSettings(of, set, removed)

@@ -43,11 +43,7 @@ import picocli.CommandLine.Parameters;
       "The group needn't exist yet. Settings that you leave out stay as they are."
     },
     abbreviateSynopsis = true,
-    footer = {
-      "",
-      "Example:",
-      "  gofka groups set-queue workers --key-order --backoff 10s"
-    })
+    footer = {"", "Example:", "  gofka groups set-queue workers --key-order --backoff 10s"})
 final class SetQueue implements Callable<Integer> {
   private static final int LOWEST_DELIVERY_LIMIT = 2;
 
@@ -87,7 +83,7 @@ final class SetQueue implements Callable<Integer> {
       names = "--dead-letters",
       paramLabel = "TOPIC",
       description =
-          "Copy rejected and given-up records to this topic, such as dlq.jobs. Creates the topic, or allows dead letters in it.")
+          "Copy rejected and given-up records to this topic, such as dlq.jobs. Creates the topic, or allows dead letters in it. Default: given-up records go to dlq.GROUP.")
   private String deadLetters;
 
   @Override

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  *
  * <p>The broker gives up a record that is released at its delivery limit, and tells members neither
  * that nor the limit. So a delivery that may be the last is not released after a failure: it stays
- * locked, and is tried again here until it succeeds or the policy ends. So does a record whose codec
- * can't work now, until that is over.
+ * locked, and is tried again here until it succeeds or the policy ends. So does a record whose
+ * codec can't work now, until that is over.
  */
 public final class QueueCore {
   /** Records in one answer of a broker. */

@@ -1,6 +1,5 @@
 package io.gofka.client.queue;
 
-import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Cluster;
@@ -14,6 +13,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.ShareGroupHeartbeatRequest;
 import io.gofka.protocol.message.ShareGroupHeartbeatResponse;
 import io.vertx.core.Future;

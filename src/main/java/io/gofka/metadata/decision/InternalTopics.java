@@ -22,9 +22,12 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The properties of topics that are created automatically, from the settings of the broker that
@@ -155,6 +158,29 @@ public final class InternalTopics {
         numPartitions(config),
         replicationFactor(config),
         Map.of(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true"));
+  }
+
+  /**
+   * The topic for a share group that names none. Its letters may only point to their records, so
+   * they have no key, and must last as long as these.
+   *
+   * @param jobs the settings of the topic whose record is the first to be given up
+   */
+  public static CreatableTopic automaticDeadLetterTopic(
+      String name, TopicConfig jobs, BrokerConfig config, ClusterImage image) {
+    Map<String, String> settings = new TreeMap<>();
+    settings.put(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true");
+    TopicConfig usual = TopicConfig.of(config, Map.of());
+    if (usual.compacts()) {
+      settings.put("cleanup.policy", "delete");
+    }
+    long usualMs = usual.get(TopicConfigs.RETENTION_MS);
+    long jobsMs = jobs.get(TopicConfigs.RETENTION_MS);
+    if (usualMs >= 0 && (jobsMs < 0 || jobsMs > usualMs)) {
+      settings.put(TopicConfigs.RETENTION_MS.name(), Long.toString(jobsMs));
+    }
+    int open = Math.max(1, BrokerDirectories.openBrokers(image).size());
+    return topic(name, 1, Math.min(open, replicationFactor(config)), settings);
   }
 
   private static int numPartitions(BrokerConfig config) {

@@ -7,6 +7,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.DeadLetterNames;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.config.TopicPolicyKeys;
@@ -33,6 +34,7 @@ final class TopicPolicy {
     boolean exempt =
         TopicImage.isInternal(topic)
             || topic.equals(TopicImage.SCHEMAS)
+            || topic.equals(DeadLetterNames.shared(cluster))
             || cluster
                 .find(TopicPolicyKeys.EXEMPT_PATTERN)
                 .filter(it -> it.matches(topic))

@@ -25,11 +25,6 @@ public final class InternalTopicShell {
     return create(bus, InternalTopics.newTopic(topic, config, image));
   }
 
-  /** The same for the dead-letter topic of a share group. */
-  public static Future<Void> createForDeadLetters(Bus bus, String topic, BrokerConfig config) {
-    return create(bus, InternalTopics.deadLetterTopic(topic, config));
-  }
-
   /** The same for any topic. */
   public static Future<Void> create(Bus bus, CreateTopicsRequest.CreatableTopic topic) {
     return ask(bus, topic, false).compose(InternalTopicShell::outcome);

@@ -33,8 +33,7 @@ public final class ConfigDescriptions {
     return switch (resource.type()) {
       case TOPIC ->
           describe(TopicConfigs.KEYS, ConfigSource.DYNAMIC_TOPIC_CONFIG, overrides, broker);
-      case GROUP ->
-          describe(GroupConfigs.KEYS, ConfigSource.DYNAMIC_GROUP_CONFIG, overrides, broker);
+      case GROUP -> group(resource.name(), overrides, broker);
       case CLIENT_METRICS ->
           describe(
               ClientMetricsConfigs.KEYS,
@@ -47,6 +46,30 @@ public final class ConfigDescriptions {
               ErrorCode.INVALID_REQUEST,
               "resources of type " + resource.type() + " have no configurations to describe");
     };
+  }
+
+  /** The defaults for dead letters depend on the group and the broker. */
+  private static List<ConfigEntry> group(
+      String groupId, Map<String, String> overrides, BrokerConfig broker) {
+    Map<String, String> defaults =
+        Map.of(
+            GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.name(),
+            DeadLetterNames.ofGroup(groupId, broker),
+            GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.name(),
+            Boolean.toString(new GroupConfig(overrides, broker).copiesDeadLetters()));
+    return describe(GroupConfigs.KEYS, ConfigSource.DYNAMIC_GROUP_CONFIG, overrides, broker)
+        .stream()
+        .map(
+            entry ->
+                entry.source() == ConfigSource.DEFAULT_CONFIG && defaults.containsKey(entry.name())
+                    ? withDefault(GroupConfigs.KEYS.get(entry.name()), defaults.get(entry.name()))
+                    : entry)
+        .toList();
+  }
+
+  private static ConfigEntry withDefault(ConfigKey<?> key, String text) {
+    Synonym only = synonym(key, key.name(), text, ConfigSource.DEFAULT_CONFIG);
+    return entry(key, Optional.of(text), List.of(only), false);
   }
 
   private static List<ConfigEntry> describe(

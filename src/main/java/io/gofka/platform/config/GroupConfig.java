@@ -54,6 +54,17 @@ public final class GroupConfig implements ConfigValues {
     return key.overrideIn(overrides).isPresent();
   }
 
+  /**
+   * Whether a dead letter has the content of its record. In a topic that the group hasn't named, it
+   * has that only without ACLs: nobody has decided that the topic's readers may see it.
+   */
+  public boolean copiesDeadLetters() {
+    ConfigKey<Boolean> copy = GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
+    return isOwn(GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME)
+        ? get(copy)
+        : !broker.hasAuthorizer() && copy.overrideIn(overrides).orElse(true);
+  }
+
   @Override
   @SuppressWarnings("unchecked") // A group setting has the type of its default and of its limits.
   public <T> Optional<T> find(ConfigKey<T> key) {

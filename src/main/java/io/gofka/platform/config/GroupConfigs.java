@@ -120,12 +120,12 @@ public final class GroupConfigs {
               new ValueRule(
                   "empty, or the name of a topic that doesn't begin with __",
                   value -> ((String) value).matches("(?!__)[a-zA-Z0-9._-]{0,249}"))),
-          "The topic for records that a share group gives up; empty for none.");
+          "The topic for records that a share group rejects or gives up; set it to an empty value for none. Unless it is set, the records that are given up go to dlq.GROUP.");
 
   public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
       GROUP_KEYS.add(
           ofBoolean("errors.deadletterqueue.copy.record.enable", false),
-          "Whether a dead letter has the key, value and headers of its record.");
+          "Whether a dead letter has the key, value and headers of its record. In a topic that the group hasn't named, it has them by default without ACLs, and never with ACLs.");
 
   public static final ConfigKey<Integer> STREAMS_NUM_STANDBY_REPLICAS =
       GROUP_KEYS.add(

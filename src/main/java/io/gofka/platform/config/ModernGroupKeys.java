@@ -176,7 +176,7 @@ public final class ModernGroupKeys {
   public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE =
       SHARE_GROUP_KEYS.add(
           ofBoolean("errors.deadletterqueue.auto.create.topics.enable", false).clusterWide(),
-          "Whether the missing dead-letter topic of a share group is created.");
+          "Whether a missing dead-letter topic that a share group names is created.");
 
   public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX =
       SHARE_GROUP_KEYS.add(

@@ -70,12 +70,14 @@ public final class DeadLetters {
         triage ->
             triage
                 .consult(new Journal(client, triage.topic()))
-                .map(consulted -> triage.report(Optional.empty()))
+                .map(Optional.<Throwable>empty())
                 .recover(
                     cause ->
                         repeat == Repeat.ALL || cause instanceof JournalRefused
-                            ? Future.succeededFuture(triage.report(Optional.of(cause)))
-                            : Future.failedFuture(cause)));
+                            ? Future.succeededFuture(Optional.of(cause))
+                            : Future.failedFuture(cause))
+                .compose(
+                    failure -> triage.findPointedRecords().map(found -> triage.report(failure))));
   }
 
   /**

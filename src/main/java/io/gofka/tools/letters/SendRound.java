@@ -85,7 +85,8 @@ final class SendRound {
     return journal
         .map(triage::consult)
         .orElse(Future.succeededFuture())
-        .compose(consulted -> formBatches())
+        .compose(consulted -> triage.findPointedRecords())
+        .compose(found -> formBatches())
         .compose(
             formed ->
                 journal.isEmpty() || batches.isEmpty()
@@ -159,7 +160,8 @@ final class SendRound {
     List<Letter> part = new ArrayList<>();
     long bytes = 0;
     for (Letter letter : letters) {
-      long size = DeadLetters.sizeOf(records.get(letter));
+      long size =
+          triage.pointedSizeOf(letter).orElseGet(() -> DeadLetters.sizeOf(records.get(letter)));
       if (part.isEmpty()
           || part.size() == maxBatchLetters
           || bytes + size > MAX_BATCH_BYTES
@@ -211,7 +213,8 @@ final class SendRound {
    */
   private void writeNext(Deque<LetterBatch> queue, Promise<Void> end) {
     LetterBatch batch = queue.remove();
-    contentOf(batch)
+    lettersOf(batch)
+        .compose(letters -> contentOf(batch, letters))
         .compose(
             letters -> new BatchWrite(client, batch, letters).run(),
             cause ->
@@ -236,7 +239,7 @@ final class SendRound {
   }
 
   /** The leader recognises only the whole batch, even if the user has chosen a part of it. */
-  private Future<List<KafkaRecord<byte[], byte[]>>> contentOf(LetterBatch batch) {
+  private Future<List<KafkaRecord<byte[], byte[]>>> lettersOf(LetterBatch batch) {
     List<KafkaRecord<byte[], byte[]>> chosen =
         batches.get(batch).stream().map(records::get).toList();
     return chosen.size() == batch.size()
@@ -250,6 +253,25 @@ final class SendRound {
                       .forEach(record -> all.put(record.offset(), record));
                   return List.copyOf(all.values());
                 });
+  }
+
+  /** The letters, with the records that they point to in their place. */
+  private Future<List<KafkaRecord<byte[], byte[]>>> contentOf(
+      LetterBatch batch, List<KafkaRecord<byte[], byte[]>> letters) {
+    List<Letter> pointing =
+        letters.stream().map(Letter::of).filter(letter -> letter.pointer().isPresent()).toList();
+    return new PointedRecords(client, triage.destinationOf(batches.get(batch).getFirst()))
+        .read(pointing, record -> record)
+        .map(
+            found -> {
+              // Otherwise, the journal would count a letter as sent that isn't in the batch.
+              if (found.size() < pointing.size()) {
+                throw new GofkaException.Refused(Triage.GONE, null);
+              }
+              return letters.stream()
+                  .map(letter -> found.getOrDefault(Letter.of(letter), letter))
+                  .toList();
+            });
   }
 
   private void onAnswer(LetterBatch batch, Answer answer) {

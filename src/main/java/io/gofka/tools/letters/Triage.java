@@ -32,13 +32,15 @@ final class Triage {
       Set.of(NO_ORIGIN, IN_ORIGIN, SENT_EARLIER, DeadLetters.NOT_CHOSEN);
 
   private static final String INCOMPLETE =
-      "They lack the content of their records, which was too large, was deleted, or wasn't copied by the share group. Their headers tell the records' offsets.";
+      "They lack the content of their records. Their headers tell the records' offsets.";
+  static final String GONE = "They only point to their records, which are deleted.";
 
   private final LetterClient client;
   private final TopicLayout topic;
   private final Repeat repeat;
   private final SortedMap<Letter, Result> results = new TreeMap<>(Letter.IN_LOG_ORDER);
   private final Map<String, TopicLayout> destinations = new HashMap<>();
+  private final Map<Letter, Long> pointedSizes = new HashMap<>();
   private final LetterReport report = new LetterReport();
   private Map<Letter, LetterBatch> inDoubt = Map.of();
 
@@ -160,6 +162,44 @@ final class Triage {
             letters.forEach(letter -> set(letter, Outcome.SKIPPED, why));
           }
         });
+  }
+
+  /** Takes out the ready letters that point to a record which the user can't get. */
+  Future<?> findPointedRecords() {
+    Map<String, List<Letter>> byTopic =
+        ready().stream()
+            .filter(letter -> letter.pointer().isPresent() && !pointedSizes.containsKey(letter))
+            .collect(Collectors.groupingBy(Letter::topic));
+    return Future.all(byTopic.values().stream().map(this::findPointedRecords).toList());
+  }
+
+  /** Keeps only their sizes: small letters can point to more than fits into memory. */
+  private Future<Void> findPointedRecords(List<Letter> ofOneTopic) {
+    return new PointedRecords(client, destinationOf(ofOneTopic.getFirst()))
+        .read(ofOneTopic, DeadLetters::sizeOf)
+        .map(
+            sizes -> {
+              pointedSizes.putAll(sizes);
+              return GONE;
+            })
+        .recover(
+            cause ->
+                cause instanceof GofkaException.AccessDenied
+                    ? Future.succeededFuture(
+                        "They only point to their records, and that needs Read on their topic.")
+                    : Future.failedFuture(cause))
+        .map(
+            why -> {
+              ofOneTopic.stream()
+                  .filter(letter -> !pointedSizes.containsKey(letter))
+                  .forEach(letter -> set(letter, Outcome.SKIPPED, why));
+              return null;
+            });
+  }
+
+  /** The size of the record that a ready letter points to; empty if it has the content itself. */
+  Optional<Long> pointedSizeOf(Letter letter) {
+    return Optional.ofNullable(pointedSizes.get(letter));
   }
 
   /** The batch that a ready letter must keep, because another sender has claimed it. */

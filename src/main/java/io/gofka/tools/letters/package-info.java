@@ -7,10 +7,13 @@
  * __connect.errors.topic}. It goes back to the partition where it failed first, with the present
  * time, and without the headers about the failure.
  *
+ * <p>A share group's letter without key and value points to its record. The sender reads that
+ * record with its own permissions, and sends it in the letter's place.
+ *
  * <h2>Why a letter arrives once</h2>
  *
- * <p>Transactions would not do: by default, Kafka's consumers also get aborted
- * records. Instead, each dead-letter topic has a journal, the topic {@code __sent_back.TOPIC}.
+ * <p>Transactions would not do: by default, Kafka's consumers also get aborted records. Instead,
+ * each dead-letter topic has a journal, the topic {@code __sent_back.TOPIC}.
  *
  * <ol>
  *   <li>A sender reads the journal, and puts the letters that nobody has claimed into batches. Each

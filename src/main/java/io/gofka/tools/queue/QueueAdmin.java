@@ -79,16 +79,15 @@ public final class QueueAdmin {
       return Uni.createFrom().item(settings);
     }
     QueueSettings known = settings.orElseThrow();
+    boolean isAutomatic = known.deadLettersAreAutomatic();
+    String refuses =
+        "lacks " + TAKES_DEAD_LETTERS + "=true" + (isAutomatic ? ", so dlq._other gets them" : "");
     return kafka
         .admin()
         .settings(ConfigResource.topic(topic.get()))
-        .map(
-            all ->
-                takesDeadLetters(all)
-                    ? known
-                    : known.withDeadLetterProblem("lacks " + TAKES_DEAD_LETTERS + "=true"))
+        .map(all -> takesDeadLetters(all) ? known : known.withDeadLetterProblem(refuses))
         .onFailure(QueueAdmin::isUnknownTopic)
-        .recoverWithItem(known.withDeadLetterProblem("doesn't exist"))
+        .recoverWithItem(isAutomatic ? known : known.withDeadLetterProblem("doesn't exist"))
         .onFailure(GofkaException.class)
         .recoverWithItem(known)
         .map(Optional::of);

@@ -1,6 +1,5 @@
 package io.gofka.tools.queue;
 
-import java.util.function.Predicate;
 import io.gofka.client.Setting;
 import io.gofka.common.SettingValues;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The main settings of a share group. A setting that the cluster lacks is off.
@@ -16,6 +16,7 @@ import java.util.function.Function;
  * @param start the value of {@code share.auto.offset.reset}
  * @param startDependsOnClient whether Gofka's client starts at earliest instead
  * @param deliveryLimit empty if only the brokers have that setting, as in Kafka 4.2
+ * @param deadLettersAreAutomatic whether the brokers have chosen that topic, and create it
  * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
  * @param deadLetterProblem why the dead-letter topic takes no letters, as in "doesn't exist"; empty
  *     also if that isn't known
@@ -28,6 +29,7 @@ public record QueueSettings(
     long maxBackoffMs,
     Optional<Integer> deliveryLimit,
     Optional<String> deadLetterTopic,
+    boolean deadLettersAreAutomatic,
     boolean copiesDeadLetters,
     Optional<String> deadLetterProblem) {
 
@@ -36,6 +38,7 @@ public record QueueSettings(
 
   private static final String START = "share.auto.offset.reset";
   private static final String KEY_ORDER = "gofka.share.key.order";
+  private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
   private static final String BACKOFF_MS = "gofka.share.retry.backoff.ms";
 
   /**
@@ -60,7 +63,8 @@ public record QueueSettings(
         value.apply(BACKOFF_MS).map(Long::valueOf).orElse(0L),
         value.apply("gofka.share.retry.backoff.max.ms").map(Long::valueOf).orElse(0L),
         value.apply("share.delivery.count.limit").map(Integer::valueOf),
-        value.apply("errors.deadletterqueue.topic.name"),
+        value.apply(DEAD_LETTER_TOPIC),
+        isDefault.test(DEAD_LETTER_TOPIC) && value.apply(DEAD_LETTER_TOPIC).isPresent(),
         value
             .apply("errors.deadletterqueue.copy.record.enable")
             .map(Boolean::valueOf)
@@ -77,6 +81,7 @@ public record QueueSettings(
         maxBackoffMs,
         deliveryLimit,
         deadLetterTopic,
+        deadLettersAreAutomatic,
         copiesDeadLetters,
         Optional.of(problem));
   }
@@ -94,7 +99,8 @@ public record QueueSettings(
     words.put(
         "Dead letters",
         deadLetterTopic
-            .map(topic -> copiesDeadLetters ? topic : topic + ", without their records' content")
+            .map(topic -> deadLettersAreAutomatic ? topic + ", at the delivery limit" : topic)
+            .map(text -> copiesDeadLetters ? text : text + ", pointing to their records")
             .map(text -> text + deadLetterProblem.map("; that topic "::concat).orElse(""))
             .orElse("none; rejected records, and records at the delivery limit, are dropped"));
     return words;

@@ -166,7 +166,11 @@ class KafkaDescriptionsTest {
     theirs.compute(
         "share.isolation.level",
         (name, text) -> text.replace("read_uncommitted", "read_committed"));
-    assertSame(theirs, ours(group, GROUP));
+    Map<String, String> described = ours(group, GROUP);
+    assertEquals("dlq.g", value(described.remove("errors.deadletterqueue.topic.name")));
+    assertEquals("true", value(described.remove("errors.deadletterqueue.copy.record.enable")));
+    theirs.keySet().removeIf(name -> name.startsWith("errors.deadletterqueue."));
+    assertSame(theirs, described);
   }
 
   @Test

@@ -76,9 +76,7 @@ public final class AllGroups {
 
   public Map<String, String> shareGroupSettings() {
     Map<String, String> settings = new TreeMap<>(Map.of("share.auto.offset.reset", "earliest"));
-    if (hasDeadLetters) {
-      settings.put("errors.deadletterqueue.topic.name", DEAD_LETTERS);
-    }
+    settings.put("errors.deadletterqueue.topic.name", hasDeadLetters ? DEAD_LETTERS : "");
     return settings;
   }
 

@@ -114,6 +114,12 @@ final class ConfigRequests implements Requests {
                   it.path().matches(".*configs(.synonyms)?.value")
                       && it.nearest("name").equals("share.isolation.level")
                       && it.gofka().asText().equals("read_committed")),
+          Deviation.inAnswer(
+              "`dlq.GROUP`",
+              it ->
+                  it.path().matches(".*configs(.synonyms)?.value")
+                      && it.nearest("name").matches("errors.deadletterqueue.(topic.name|copy.*)")
+                      && it.kafka().asText().matches("|false")),
           Deviation.inState(
               "store a name for dead letters",
               it ->

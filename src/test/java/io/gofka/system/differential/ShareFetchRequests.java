@@ -163,6 +163,8 @@ final class ShareFetchRequests implements Requests {
             "earliest",
             "share.renew.acknowledge.enable",
             !draw.oneIn(5),
+            "errors.deadletterqueue.topic.name",
+            "",
             "share.isolation.level",
             draw.oneOf("read_committed", "read_uncommitted")));
     setup.awaitCoordinators();

@@ -1,22 +1,23 @@
 package io.gofka.system.share;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.gofka.support.Hang;
-import io.gofka.client.Topic;
-import io.gofka.client.Gofka;
-import io.gofka.cli.CommandLineCalls;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.TestNode;
-import io.gofka.system.process.Await;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Gofka;
+import io.gofka.client.Topic;
+import io.gofka.support.Hang;
 import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.ShareQueue;
+import io.gofka.system.process.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -82,6 +83,7 @@ class QueueDefaultsTest {
     producer.abortTransaction();
   }
 
+  @CanIgnoreReturnValue
   private static String gofka(String line) {
     var calls = new CommandLineCalls();
     String all = line + " --timeout 600 -b " + NODE.address();
@@ -95,10 +97,12 @@ class QueueDefaultsTest {
     queue.send("early");
 
     try (Gofka kafka = Gofka.connect(NODE.address())) {
-      var jobs = kafka.consume(Topic.ofStrings(queue.name)).queue(queue.name).stream();
+      var jobs = kafka.consume(Topic.ofStrings(queue.name)).queue(queue.name + "-2").stream();
       assertEquals("early", Hang.await(jobs.toUni()).item().value());
     }
-    assertEquals("early", gofka("consume %1$s --queue %1$s-2 --limit 1".formatted(queue.name)).strip());
+    gofka("consume %1$s --queue %1$s --limit 1".formatted(queue.name));
+    assertTrue(
+        queue.startOffsets().get(0) > 1, "the one record that it has printed isn't the first");
   }
 
   @Test
@@ -115,12 +119,17 @@ class QueueDefaultsTest {
   @Test
   void startThatTheGroupSetsHoldsForGofkasClient() throws Exception {
     queue.send("early");
-    assertTrue(gofka("groups set-queue --backoff 0 " + queue.name).contains("earliest with Gofka's"));
-    assertTrue(gofka("groups set-queue --from latest " + queue.name).contains("  latest, in topics"));
+    assertTrue(
+        gofka("groups set-queue --backoff 0 " + queue.name).contains("earliest with Gofka's"));
+    assertTrue(
+        gofka("groups set-queue --from latest " + queue.name).contains("  latest, in topics"));
 
     try (Gofka kafka = Gofka.connect(NODE.address())) {
       List<String> done = new CopyOnWriteArrayList<>();
-      kafka.consume(Topic.ofStrings(queue.name)).queue(queue.name).startBlocking(job -> done.add(job.value()));
+      kafka
+          .consume(Topic.ofStrings(queue.name))
+          .queue(queue.name)
+          .startBlocking(job -> done.add(job.value()));
       queue.awaitStartOffset(1);
       queue.send("late");
       queue.awaitStartOffset(2);

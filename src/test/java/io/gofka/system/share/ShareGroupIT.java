@@ -46,7 +46,7 @@ class ShareGroupIT {
   }
 
   @Test
-  void deadLetterGoesBackOnceAndOnlyWithItsContent() throws Exception {
+  void deadLetterGoesBackOnceAlsoIfItsRecordWasTooLargeForACopy() throws Exception {
     try (var queue = new ShareQueue(FIXTURE.bootstrap()).create(Map.of())) {
       String dead = "dlq." + queue.name;
       KafkaClients.createTopic(
@@ -62,18 +62,17 @@ class ShareGroupIT {
       acknowledge(member, next(member), record -> REJECT);
       queue.awaitStartOffset(2);
 
-      for (String expected : List.of("Sent 1 letter back.", "They were sent back earlier.")) {
+      for (String expected : List.of("Sent 2 letters back.", "They were sent back earlier.")) {
         var calls = new CommandLineCalls();
         var line =
             List.of(
                 "records", "send-back", dead, "--yes", "--timeout=120", "-b", FIXTURE.bootstrap());
-        assertEquals(1, calls.run(line));
-        assertTrue(calls.err.toString().contains("1 letter can't go back"), calls.err::toString);
+        assertEquals(0, calls.run(line), calls.err::toString);
         assertTrue(calls.out.toString().contains(expected), calls.out::toString);
       }
       queue.send("end");
-      var arrived = accept(member, 2);
-      assertEquals(List.of("a#1", "end#1"), deliveries(arrived));
+      var arrived = accept(member, 3);
+      assertEquals(List.of("a#1", "too large".repeat(200) + "#1", "end#1"), deliveries(arrived));
       assertEquals(List.of(), List.of(arrived.get(0).headers().toArray()));
     }
   }

@@ -1,6 +1,5 @@
 package io.gofka.broker.api.share;
 
-import io.gofka.protocol.GofkaField.Flag;
 import static io.gofka.broker.api.group.HeartbeatFields.require;
 
 import io.gofka.broker.api.ApiHandler;
@@ -19,6 +18,7 @@ import io.gofka.coordinator.group.share.ShareHeartbeat;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField.Flag;
 import io.gofka.protocol.message.ShareGroupHeartbeatRequest;
 import io.gofka.protocol.message.ShareGroupHeartbeatResponse;
 import io.gofka.protocol.message.ShareGroupHeartbeatResponse.Assignment;

@@ -1,7 +1,5 @@
 package io.gofka.coordinator.group.share;
 
-import io.gofka.coordinator.share.state.ShareState;
-import io.gofka.platform.config.GroupConfigs;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -23,8 +21,10 @@ import io.gofka.coordinator.group.table.GroupTable;
 import io.gofka.coordinator.group.table.GroupTimer;
 import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
+import io.gofka.coordinator.share.state.ShareState;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.GroupConfigs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -121,7 +121,8 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
       Optional<TopicImage> found = image.topic(name);
       Topic known = found.map(topic -> before.topic(topic.id(), name)).orElse(Topic.named(name));
       if (found.isPresent() && known.numPartitions() < found.get().partitions().size()) {
-        Topic whole = known.withAllOf(found.get().partitions().size(), startOffset(known, heartbeat));
+        Topic whole =
+            known.withAllOf(found.get().partitions().size(), startOffset(known, heartbeat));
         long more = whole.sizeBytes() - known.sizeBytes();
         if (more <= room) {
           room -= more;

@@ -19,8 +19,8 @@ import java.util.UUID;
  * {@link StatePartitions} as Kafka's ShareGroupStatePartitionMetadataValue.
  *
  * <p>One tagged field is our own, and Kafka's tools skip it: the start offsets of a topic's
- * initializing partitions, an int64 for each, if any is set. Without it, the next
- * coordinator would finish such a partition with {@code share.auto.offset.reset}.
+ * initializing partitions, an int64 for each, if any is set. Without it, the next coordinator would
+ * finish such a partition with {@code share.auto.offset.reset}.
  */
 final class StatePartitionsFormat {
   private static final int START_OFFSETS_TAG = 10_000;

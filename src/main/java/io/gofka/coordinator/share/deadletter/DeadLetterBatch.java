@@ -144,6 +144,9 @@ final class DeadLetterBatch {
     addHeader(fields, "group", request.groupId());
     addHeader(fields, "delivery.count", left.element().deliveryCount());
     addHeader(fields, "message", left.element().rejected() ? REJECTED : LIMIT_REACHED);
+    if (request.topic().isEmpty()) { // The letters in a named topic have only Kafka's headers.
+      addHeader(fields, "topic.id", request.source().topicId());
+    }
     return fields;
   }
 

@@ -1,11 +1,10 @@
 package io.gofka.coordinator.share.deadletter;
 
-import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE;
-
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.deadletter.TopicChoiceShell.Choice;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
@@ -13,13 +12,12 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusVerticle;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 
@@ -39,15 +37,14 @@ public final class DeadLetterVerticle extends BusVerticle {
   private final LogShards shards;
   private final EffectiveConfigs configs;
   private final Clock clock;
-  private final TopicCreator creator;
+  private final TopicChoiceShell topics;
   private final Deque<Runnable> waiting = new ArrayDeque<>();
-  private final Map<String, Future<Void>> creations = new HashMap<>();
   private final Set<String> warnings = new HashSet<>();
   private int running;
 
   /** Asks the controller for a topic that allows dead letters. */
   public interface TopicCreator {
-    Future<Void> create(String topic, BrokerConfig config);
+    Future<Void> create(CreatableTopic topic);
   }
 
   public DeadLetterVerticle(
@@ -62,7 +59,7 @@ public final class DeadLetterVerticle extends BusVerticle {
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
     this.clock = clock;
-    this.creator = creator;
+    this.topics = new TopicChoiceShell(creator);
   }
 
   @Override
@@ -77,7 +74,6 @@ public final class DeadLetterVerticle extends BusVerticle {
     waiting.add(
         () ->
             write(request)
-                .onFailure(cause -> warn(request, cause))
                 .onComplete(written)
                 .onComplete(done -> context.runOnContext(later -> onEnded())));
     startWaiting();
@@ -98,8 +94,27 @@ public final class DeadLetterVerticle extends BusVerticle {
 
   private Future<Long> write(WriteDeadLetters request) {
     return image()
-        .compose(image -> withTopic(request.topic(), image))
-        .compose(image -> steps().write(request, image, configs.broker(image)));
+        .compose(image -> topics.choose(request, image, configs.broker(image)))
+        .onFailure(cause -> warnOfFailure(request, cause))
+        .compose(choice -> write(request, choice));
+  }
+
+  private Future<Long> write(WriteDeadLetters request, Choice choice) {
+    String topic = choice.topic();
+    if (request.topic().isEmpty() && topic.equals(request.source().topic())) {
+      // The records are there already. The group would get their letters, and so on for ever.
+      return Future.succeededFuture(request.offsets().getLast().endOffset());
+    }
+    return image()
+        .compose(image -> steps().write(request, topic, image, configs.broker(image)))
+        .andThen(
+            done -> {
+              if (done.failed() && !choice.isNew()) {
+                warnOfFailure(request, done.cause());
+              } else if (done.succeeded() && request.topic().isEmpty()) {
+                warnOfGivenUp(request, topic);
+              }
+            });
   }
 
   private Future<Void> append(AppendDeadLetters asked) {
@@ -111,20 +126,6 @@ public final class DeadLetterVerticle extends BusVerticle {
             });
   }
 
-  /** The image after the topic was created, if it is missing and the broker may do that. */
-  private Future<ClusterImage> withTopic(String topic, ClusterImage image) {
-    BrokerConfig config = configs.broker(image);
-    if (image.topic(topic).isPresent()
-        || !config.get(ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)) {
-      return Future.succeededFuture(image);
-    }
-    DeadLetterTopics.checkName(topic, config);
-    creations.values().removeIf(Future::isComplete);
-    return creations
-        .computeIfAbsent(topic, missing -> creator.create(topic, config))
-        .compose(created -> image());
-  }
-
   private Future<ClusterImage> image() {
     return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
   }
@@ -133,18 +134,32 @@ public final class DeadLetterVerticle extends BusVerticle {
     return new DeadLetterWriteShell(vertx, bus, brokerId, shards, clock);
   }
 
-  /** Once a minute for each group and kind of cause, however many partitions try how often. */
-  private void warn(WriteDeadLetters request, Throwable cause) {
+  private void warnOfFailure(WriteDeadLetters request, Throwable cause) {
     Object kind = cause instanceof ApiException refused ? refused.errorCode() : cause.getClass();
+    if (isDue(kind, request)) {
+      LOG.warn(
+          "Dead letters of share group {} can't be written, and wait: {}",
+          request.groupId(),
+          cause.getMessage());
+    }
+  }
+
+  private void warnOfGivenUp(WriteDeadLetters request, String topic) {
+    if (isDue("given up", request)) {
+      LOG.warn(
+          "Share group {} has given up records of {} at its delivery limit. Their dead letters are"
+              + " in {}, from where they can be sent back",
+          request.groupId(),
+          request.source().topic(),
+          topic);
+    }
+  }
+
+  /** Once a minute for each group and kind of warning, however many partitions try how often. */
+  private boolean isDue(Object kind, WriteDeadLetters request) {
     if (warnings.isEmpty()) {
       vertx.setTimer(WARNING_INTERVAL_MS, timer -> warnings.clear());
     }
-    if (warnings.add(kind + " " + request.groupId())) {
-      LOG.warn(
-          "Dead letters of share group {} can't be written to {}, and wait: {}",
-          request.groupId(),
-          request.topic(),
-          cause.getMessage());
-    }
+    return warnings.add(kind + " " + request.groupId());
   }
 }

@@ -57,8 +57,9 @@ final class DeadLetterWriteShell {
   }
 
   /** Completes with the offset below which the dead letters are committed. */
-  Future<Long> write(WriteDeadLetters request, ClusterImage image, BrokerConfig config) {
-    TopicImage topic = DeadLetterTopics.usable(request.topic(), image, config);
+  Future<Long> write(
+      WriteDeadLetters request, String name, ClusterImage image, BrokerConfig config) {
+    TopicImage topic = DeadLetterTopics.usable(name, image, config);
     int index = request.source().partition() % topic.partitions().size();
     PartitionImage target = topic.partitions().get(index);
     if (!target.hasLeader()) {
@@ -175,12 +176,11 @@ final class DeadLetterWriteShell {
     if (built.notCopied() > 0) {
       LOG.warn(
           "{} dead letters of share group {} for {}, from offset {} on, have only headers: their"
-              + " records are deleted, unreadable, or larger than the max.message.bytes of {}",
+              + " records are deleted, unreadable, or larger than the letters' max.message.bytes",
           built.notCopied(),
           request.groupId(),
           request.source(),
-          request.firstOffset(),
-          request.topic());
+          request.firstOffset());
     }
   }
 }

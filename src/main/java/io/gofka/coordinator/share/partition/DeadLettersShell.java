@@ -37,7 +37,7 @@ final class DeadLettersShell {
             owner.key().groupId(),
             owner.partition(),
             owner.leaderEpoch(),
-            owner.rules().deadLetterTopic().orElseThrow(),
+            owner.rules().deadLetterTopic(),
             owner.rules().copiesDeadLetters(),
             due.stream().map(DeadLettersShell::offsets).toList());
     broker

@@ -51,7 +51,6 @@ final class LoadedPartitionShell {
     if (!core.isAtRest() || from.startOffset() != from.state().startOffset()) {
       writes.writeSoon();
     }
-    reportGivenUp();
     armLockTimer();
   }
 
@@ -177,7 +176,6 @@ final class LoadedPartitionShell {
    */
   void acknowledge(String memberId, List<Acknowledgement> acknowledgements) {
     core.acknowledge(memberId, acknowledgements, broker.lockTimeMs());
-    reportGivenUp();
     armLockTimer();
     owner.offerSoon();
   }
@@ -215,15 +213,7 @@ final class LoadedPartitionShell {
     owner.offerSoon(); // Runs that were joined may have made room.
   }
 
-  private void reportGivenUp() {
-    List<Run> givenUp = core.takeGivenUpWithoutTopic();
-    if (!givenUp.isEmpty()) {
-      owner.group().onGivenUp(partition(), givenUp);
-    }
-  }
-
   private void afterChange() {
-    reportGivenUp();
     if (core.needsWrite()) {
       writes.writeSoon();
     }

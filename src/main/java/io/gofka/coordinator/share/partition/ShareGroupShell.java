@@ -2,7 +2,6 @@ package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Stopped;
@@ -17,12 +16,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
 
 /** The share partitions of one group on this broker, with its settings and its open requests. */
 final class ShareGroupShell {
-  private static final Logger LOG = Loggers.of(ShareGroupShell.class);
-
   /** More than a group can have; forgetting them only costs a check of the state. */
   private static final int MAX_KNOWN_MEMBERS = 2_000;
 
@@ -31,13 +27,11 @@ final class ShareGroupShell {
   private final Map<TopicIdPartition, SharePartitionShell> partitions = new LinkedHashMap<>();
   private final Set<AcquireShell> requests = new LinkedHashSet<>();
   private final Set<String> knownMembers = new HashSet<>();
-  private final GivenUpWarning warning;
   private ShareRules rules;
 
   ShareGroupShell(BrokerShell broker, String id) {
     this.broker = broker;
     this.id = id;
-    this.warning = new GivenUpWarning(id);
     this.rules = broker.rules(id);
   }
 
@@ -121,13 +115,6 @@ final class ShareGroupShell {
         one.drop(notLed);
       }
     }
-  }
-
-  /** Records have reached the delivery limit, and the group has no dead-letter topic. */
-  void onGivenUp(TopicIdPartition partition, List<Run> runs) {
-    warning
-        .onGivenUp(partition, runs, rules.deliveryCountLimit(), broker.nowMs())
-        .ifPresent(LOG::warn);
   }
 
   long waitingDeadLetters() {

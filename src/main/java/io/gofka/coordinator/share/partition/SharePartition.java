@@ -7,7 +7,6 @@ import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.coordinator.share.state.DeliveryState;
 import io.gofka.coordinator.share.state.StateBatch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,8 +22,9 @@ import java.util.function.Consumer;
  * available → archived                                no record there, or none to deliver
  * </pre>
  *
- * Without a dead-letter topic, archiving is skipped. Without {@code gofka.share.retry.backoff.ms},
- * the backoff is skipped. A backoff isn't stored, so a new leader begins it again.
+ * Archiving is skipped for a record that gets no dead letter. Without {@code
+ * gofka.share.retry.backoff.ms}, the backoff is skipped. A backoff isn't stored, so a new leader
+ * begins it again.
  *
  * <p>With {@code gofka.share.key.order}, a {@link KeyOrder} says which available records may be
  * acquired.
@@ -45,7 +45,6 @@ final class SharePartition {
   private final Runs runs;
   private final RecordCounts counts;
   private final SharePartitionCount memory;
-  private final List<Run> givenUpWithoutTopic = new ArrayList<>();
   private ShareRules rules;
   private Optional<KeyOrder> keyOrder = Optional.empty();
   private long nextWrite = 1;
@@ -96,7 +95,7 @@ final class SharePartition {
         run ->
             withBackoff(run.unlocked(), run.expiresAtMs() - before.backoffMs(run.deliveryCount())));
     runs.replace(Run::isAvailable, this::released);
-    if (rules.deadLetterTopic().isEmpty()) {
+    if (!rules.keepsGivenUp()) {
       runs.replace(
           run -> run.state() == DeliveryState.ARCHIVING,
           run -> finished(run, DeliveryState.ARCHIVED));
@@ -259,7 +258,9 @@ final class SharePartition {
             switch (one.type()) {
               case ACCEPT -> finished(noted(Event.ACCEPTED, run), DeliveryState.ACKNOWLEDGED);
               case GAP -> finished(run, DeliveryState.ARCHIVED);
-              case REJECT -> givenUp(noted(Event.REJECTED, run)).asRejected();
+              case REJECT ->
+                  givenUp(noted(Event.REJECTED, run), rules.deadLetterTopic().isPresent())
+                      .asRejected();
               case RELEASE -> failed(noted(Event.RELEASED, run), nowMs);
               case RENEW -> run.lockedBy(renewed);
             });
@@ -339,10 +340,7 @@ final class SharePartition {
     if (run.deliveryCount() < rules.deliveryCountLimit()) {
       return run.unlocked();
     }
-    if (rules.deadLetterTopic().isEmpty()) {
-      givenUpWithoutTopic.add(run);
-    }
-    return givenUp(noted(Event.GIVEN_UP, run));
+    return givenUp(noted(Event.GIVEN_UP, run), rules.keepsGivenUp());
   }
 
   private Run noted(Event event, Run run) {
@@ -350,10 +348,8 @@ final class SharePartition {
     return run;
   }
 
-  private Run givenUp(Run run) {
-    return finished(
-        run,
-        rules.deadLetterTopic().isPresent() ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED);
+  private Run givenUp(Run run, boolean getsDeadLetter) {
+    return finished(run, getsDeadLetter ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED);
   }
 
   private Run finished(Run run, DeliveryState state) {
@@ -361,16 +357,6 @@ final class SharePartition {
   }
 
   // ---- dead letters
-
-  /**
-   * The records that have reached the delivery limit since the last call, and get no dead letter.
-   * The owner must call this after each event.
-   */
-  List<Run> takeGivenUpWithoutTopic() {
-    List<Run> taken = givenUpWithoutTopic.isEmpty() ? List.of() : List.copyOf(givenUpWithoutTopic);
-    givenUpWithoutTopic.clear();
-    return taken;
-  }
 
   long waitingDeadLetters() {
     return runs.archivingRecords();

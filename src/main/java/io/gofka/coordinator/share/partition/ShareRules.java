@@ -1,6 +1,5 @@
 package io.gofka.coordinator.share.partition;
 
-import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
 import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_KEY_ORDER;
 import static io.gofka.platform.config.GroupConfigs.GOFKA_SHARE_RETRY_BACKOFF_MAX_MS;
@@ -23,7 +22,10 @@ import java.util.Optional;
  *
  * @param autoOffsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and an ISO 8601
  *     duration
- * @param deadLetterTopic empty when records that are given up are just archived
+ * @param deadLetterTopic the topic that the group names; rejected records get dead letters only
+ *     there
+ * @param keepsGivenUp whether records at the delivery limit get dead letters: unless the group
+ *     names an empty topic
  * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
  */
 record ShareRules(
@@ -37,9 +39,12 @@ record ShareRules(
     IsolationLevel isolationLevel,
     String autoOffsetReset,
     Optional<String> deadLetterTopic,
+    boolean keepsGivenUp,
     boolean copiesDeadLetters) {
 
   static ShareRules of(GroupConfig config) {
+    Optional<String> named =
+        config.find(ERRORS_DEADLETTERQUEUE_TOPIC_NAME).filter(name -> !name.isEmpty());
     return new ShareRules(
         config.get(SHARE_DELIVERY_COUNT_LIMIT),
         config.get(SHARE_RECORD_LOCK_DURATION_MS),
@@ -52,8 +57,9 @@ record ShareRules(
             ? IsolationLevel.READ_COMMITTED
             : IsolationLevel.READ_UNCOMMITTED,
         config.get(SHARE_AUTO_OFFSET_RESET),
-        config.find(ERRORS_DEADLETTERQUEUE_TOPIC_NAME).filter(name -> !name.isEmpty()),
-        config.get(ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
+        named,
+        named.isPresent() || !config.isOwn(ERRORS_DEADLETTERQUEUE_TOPIC_NAME),
+        config.copiesDeadLetters());
   }
 
   /**

@@ -135,11 +135,16 @@ final class DeadLetterCalls {
   private Future<JsonObject> preview(Arguments asked) {
     Repeat repeat = repeat(asked).orElse(Repeat.NONE);
     List<Letter> found = new ArrayList<>();
+    AtomicLong pointers = new AtomicLong(); // Each may take a read of its own.
     Future<JsonObject> step =
         steps.step(
             asked,
             selection(asked),
-            record -> found.add(Letter.of(record)) && found.size() < MAX_PREVIEWED);
+            record ->
+                found.add(Letter.of(record))
+                    && found.size() < MAX_PREVIEWED
+                    && (found.getLast().pointer().isEmpty()
+                        || pointers.incrementAndGet() < MAX_SENT));
     return step.map(read -> excluded(asked, found.stream(), topic -> true))
         .compose(excluded -> ask(asked, repeat, letters -> letters.preview(found, excluded)))
         .map(report -> step.result().mergeIn(report.json()))

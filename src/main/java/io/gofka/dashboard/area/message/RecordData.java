@@ -6,6 +6,7 @@ import io.gofka.tools.inspect.DecodedRecord;
 import io.gofka.tools.inspect.Field;
 import io.gofka.tools.inspect.SchemaText;
 import io.gofka.tools.letters.LetterOrigin;
+import io.gofka.tools.letters.RecordPointer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,12 @@ final class RecordData {
     if (LetterOrigin.isIncomplete(record)) {
       shown.put("incomplete", true);
     }
+    RecordPointer.of(record)
+        .ifPresent(
+            to ->
+                shown.put(
+                    "pointsTo",
+                    JsonObject.of("partition", to.partition().partition(), "offset", to.offset())));
     put(shown, "key", record.key(), decoded.key(), decoded.keySchema());
     put(shown, "value", record.value(), decoded.value(), decoded.valueSchema());
     return shown.put("fields", new JsonArray(Field.namesIn(decoded)));

@@ -48,7 +48,10 @@ class ShareRecordFormatTest {
                 StatePartitions.NONE
                     .with(
                         new UUID(1, 2),
-                        Topic.named("t").withAllOf(3, -1).withInitialized(1).withInitializing(2, 99))
+                        Topic.named("t")
+                            .withAllOf(3, -1)
+                            .withInitialized(1)
+                            .withInitializing(2, 99))
                     .with(new UUID(1, 3), Topic.named("u").withDeleting().withAllOf(1, -1))));
     return Stream.of(
         Arguments.of(MAKE.groupEpoch(3, -5), "ShareGroupMetadataValue.epoch=3, metadataHash=-5"),

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -112,7 +113,8 @@ class DeadLetterBatchTest {
   }
 
   private static DeadLetterBatch builder(int maxBytes, Offsets... offsets) {
-    var request = new WriteDeadLetters("workers", SOURCE, 0, "dlq.jobs", true, List.of(offsets));
+    var request =
+        new WriteDeadLetters("workers", SOURCE, 0, Optional.of("dlq.jobs"), true, List.of(offsets));
     return new DeadLetterBatch(request, maxBytes, 77);
   }
 

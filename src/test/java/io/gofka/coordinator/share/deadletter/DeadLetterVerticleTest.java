@@ -70,6 +70,17 @@ class DeadLetterVerticleTest {
   }
 
   @Test
+  void groupThatReadsItsOwnAutomaticTopicAddsNoLettersToIt() throws Exception {
+    createTopic("true");
+    start(Map.of());
+    var letters = image.topic(TOPIC).orElseThrow().partition(0);
+    var offsets = List.of(new WriteDeadLetters.Offsets(5, 7, 5, false));
+    var request = new WriteDeadLetters("jobs", letters, 0, Optional.empty(), false, offsets);
+    assertEquals(7, get(bus.request(ShareAddresses.DEAD_LETTERS_WRITE, request)));
+    assertEquals(List.of(), appended);
+  }
+
+  @Test
   void appendThatIsNotCommittedIsAFailure() throws Exception {
     createTopic("true");
     start(Map.of());
@@ -110,7 +121,7 @@ class DeadLetterVerticleTest {
                 bus.serve(ShareAddresses.DEAD_LETTERS_APPEND.elsewhere(), this::appendElsewhere));
     get(vertx.deployVerticle(others));
     DeadLetterVerticle.TopicCreator creator =
-        (topic, config) -> {
+        topic -> {
           createTopic("true");
           return Future.succeededFuture();
         };
@@ -150,7 +161,7 @@ class DeadLetterVerticleTest {
     var offsets = List.of(new WriteDeadLetters.Offsets(5, 7, 1, true));
     return bus.request(
         ShareAddresses.DEAD_LETTERS_WRITE,
-        new WriteDeadLetters("workers", source, 0, TOPIC, false, offsets));
+        new WriteDeadLetters("workers", source, 0, Optional.of(TOPIC), false, offsets));
   }
 
   private static ErrorCode errorOf(Future<?> answer) {

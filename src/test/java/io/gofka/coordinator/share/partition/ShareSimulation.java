@@ -42,6 +42,8 @@ final class ShareSimulation {
 
   enum Records {
     WITHOUT_KEYS,
+    /** Without keys, in a group that names no dead-letter topic. */
+    WITH_AUTOMATIC_LETTERS,
     /** See {@link KeyOrderWorkload}. */
     IN_KEY_ORDER
   }
@@ -58,6 +60,7 @@ final class ShareSimulation {
   private final ShareHistory history;
   private final Optional<KeyOrderWorkload> keyed;
   private final boolean oneLeader;
+  private final boolean keepsRejected;
   private long lastAcquireId;
   private boolean stopped;
 
@@ -76,7 +79,10 @@ final class ShareSimulation {
     world.settings.put("share.delivery.count.limit", "" + limit);
     world.settings.put("share.record.lock.duration.ms", "" + LOCK_MS);
     world.settings.put("share.partition.max.record.locks", "100");
-    world.settings.put("errors.deadletterqueue.topic.name", "dlq.jobs");
+    keepsRejected = records != Records.WITH_AUTOMATIC_LETTERS;
+    if (keepsRejected) {
+      world.settings.put("errors.deadletterqueue.topic.name", "dlq.jobs");
+    }
     world.coordinator = this::coordinate;
     world.deadLetterTopic = this::takeDeadLetters;
     keyed =
@@ -112,7 +118,10 @@ final class ShareSimulation {
     history.checkAllDone(
         log.endOffset,
         oneLeader,
-        offset -> keyed.map(workload -> workload.isOwed(offset)).orElse(true));
+        offset ->
+            keyed
+                .map(workload -> workload.isOwed(offset))
+                .orElse(keepsRejected || !history.rejected.contains(offset)));
     assertEquals(0, log.unreleasedBuffers());
   }
 

@@ -27,6 +27,7 @@ public class ShareSimulationTest {
   void noRecordIsLostOrDeliveredAgainstThePromises() {
     for (long seed : Seeds.of(1, 12, 7)) {
       new ShareSimulation(seed, 0, Records.WITHOUT_KEYS).run();
+      new ShareSimulation(seed, 0, Records.WITH_AUTOMATIC_LETTERS).run();
       new ShareSimulation(seed, seed % 2 == 0 ? 700 : 9_000, Records.WITHOUT_KEYS).run();
     }
   }

@@ -49,7 +49,10 @@ final class ShareWorld extends Bus {
   Function<StateOperation, Future<StateResult>> coordinator = this::carryOut;
 
   Function<WriteDeadLetters, Future<Long>> deadLetterTopic =
-      request -> Future.failedFuture("no dead letters are expected");
+      request ->
+          request.topic().isPresent()
+              ? Future.failedFuture("the topic that the group names doesn't exist")
+              : Future.succeededFuture(request.offsets().getLast().endOffset());
 
   SharePartitionCount memory = new SharePartitionCount();
 

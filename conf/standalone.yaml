@@ -45,7 +45,8 @@ kafka:
   # How long an empty consumer group waits for more members; 0 makes tests faster.
   #group.initial.rebalance.delay.ms: 3000
 
-  # How long committed offsets of a group without members are kept (7 days).
+  # How long committed offsets of a group without members are kept.
+  # Without this setting: for 7 days, and then as long as their records.
   #offsets.retention.minutes: 10080
 
   # Largest number of connections.

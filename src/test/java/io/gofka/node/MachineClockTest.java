@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -107,21 +108,33 @@ class MachineClockTest {
   }
 
   @Test
-  void committedOffsetsExpire() throws Exception {
-    createTopic(1, Map.of());
-    node.admin()
-        .alterConsumerGroupOffsets("group", Map.of(PARTITION, new OffsetAndMetadata(0)))
-        .all()
-        .get();
-    advance(Duration.ofDays(7).minusMinutes(1));
-    assertEquals(Set.of(PARTITION), committed());
-    advance(Duration.ofMinutes(2));
-    Await.until("the offset is gone", () -> committed().isEmpty());
+  void offsetOfAStoppedGroupLastsAsLongAsItsRecord() throws Exception {
+    createTopic(1, Map.of("retention.ms", "" + Duration.ofDays(30).toMillis()));
+    send("a", "1");
+    commit("group", 1);
+    commit("witness", 0);
+    node.admin().deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(1))).all().get();
+    advance(Duration.ofDays(6));
+    send("a", "2");
+
+    advance(Duration.ofDays(29));
+    Await.until("the offset of a deleted record is gone", () -> committed("witness").isEmpty());
+    assertEquals(Set.of(PARTITION), committed("group"));
+
+    advance(Duration.ofDays(2));
+    assertEquals(2, firstOffset());
+    advance(Duration.ofMinutes(10));
+    Await.until("the offset is gone", () -> committed("group").isEmpty());
   }
 
-  private Set<TopicPartition> committed() throws Exception {
+  private void commit(String group, long offset) throws Exception {
+    var offsets = Map.of(PARTITION, new OffsetAndMetadata(offset));
+    node.admin().alterConsumerGroupOffsets(group, offsets).all().get();
+  }
+
+  private Set<TopicPartition> committed(String group) throws Exception {
     return node.admin()
-        .listConsumerGroupOffsets("group")
+        .listConsumerGroupOffsets(group)
         .partitionsToOffsetAndMetadata()
         .get()
         .keySet();

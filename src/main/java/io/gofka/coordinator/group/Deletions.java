@@ -136,22 +136,23 @@ final class Deletions {
     group.ifPresent(deleted -> deleted.report(step, "deleted"));
   }
 
-  void expire(Step<GroupRecord> step) {
-    for (String groupId : groups.ids()) {
-      if (!step.hasRoom()) {
-        return; // The next check continues.
-      }
-      Group group = groups.get(groupId);
-      NavigableSet<TopicPartition> expired = offsets.expired(group, step.moment());
-      boolean over =
-          group.mayExpire()
-              && expired.size() == offsets.size(groupId)
-              && offsets.upcoming(groupId).isEmpty();
-      if (over) {
-        deleteWithOffsets(step, groupId, expired, (later, error) -> {});
-      } else {
-        tombstones.write(step, GroupOffsets.tombstones(groupId, expired), (later, error) -> {});
-      }
+  /**
+   * Deletes these offsets, and with them a group that has nothing else left.
+   *
+   * @param done runs when the log has committed or refused the deletion
+   */
+  void deleteUnused(
+      Step<GroupRecord> step, Group group, NavigableSet<TopicPartition> unused, Runnable done) {
+    String groupId = group.groupId();
+    boolean over =
+        group.mayExpire()
+            && unused.size() == offsets.size(groupId)
+            && offsets.upcoming(groupId).isEmpty();
+    if (over) {
+      deleteWithOffsets(step, groupId, unused, (later, error) -> done.run());
+    } else {
+      tombstones.write(
+          step, GroupOffsets.tombstones(groupId, unused), (later, error) -> done.run());
     }
   }
 }

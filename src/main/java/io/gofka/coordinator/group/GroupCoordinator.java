@@ -42,6 +42,7 @@ import io.gofka.coordinator.group.table.GroupTimer;
 import io.gofka.coordinator.runtime.Deadlines;
 import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Retention;
+import io.gofka.coordinator.runtime.Spare;
 import io.gofka.coordinator.runtime.StateMachine;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
@@ -75,6 +76,7 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
   private final Deadlines<GroupTimer> deadlines;
   private final OffsetCommits commits;
   private final Deletions deletions;
+  private final OffsetExpiry expiry;
   private final ClassicRequests classicRequests;
   private final ClassicMembership classic;
   private final Stories stories;
@@ -101,6 +103,7 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     this.shares = new ShareGroups(groups);
     this.streams = new StreamsGroups(groups);
     this.deletions = new Deletions(groups, offsets, shares);
+    this.expiry = new OffsetExpiry(settings, groups, offsets, deletions);
     this.classicRequests = new ClassicRequests(settings, groups, classic, migration);
   }
 
@@ -173,11 +176,22 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     groups.all().forEach(group -> stories.onLoaded(step, group.groupId()));
     groups.all().forEach(group -> group.onLoaded(step));
     shares.onLoaded(step);
+    expiry.onLoaded(step);
   }
 
   @Override
   public HeapUse heapUse() {
     return groups.heapUse();
+  }
+
+  @Override
+  public List<Spare> spare() {
+    return expiry.spare();
+  }
+
+  @Override
+  public void dropSpare(Step<GroupRecord> step, long untilTimestampMs) {
+    expiry.dropSpare(step, untilTimestampMs);
   }
 
   // ---- offsets
@@ -345,7 +359,7 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     if (nextExpiryCheckMs.isPresent() && step.nowMs() >= nextExpiryCheckMs.getAsLong()) {
       nextExpiryCheckMs =
           OptionalLong.of(step.nowMs() + settings.offsetsRetentionCheckIntervalMs());
-      deletions.expire(step);
+      expiry.check(step);
       stories.dropVanished();
     }
   }

@@ -18,6 +18,7 @@ import io.gofka.coordinator.group.table.HeapSizes;
 import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Retention;
+import io.gofka.coordinator.runtime.Spare;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
@@ -69,12 +70,17 @@ final class GroupOffsets implements GroupTable.Offsets {
 
   private long keyBytes;
   private long metadataBytes;
+  private long spareBytes;
+
+  /** The groups all of whose offsets are spare; so is their entry in {@link #committed}. */
+  private final Set<String> spareGroups = new HashSet<>();
 
   /**
    * @param sinceMs monotonic
    * @param position of its record
+   * @param isSpare see {@link OffsetExpiry}
    */
-  private record Held(CommittedOffset offset, long sinceMs, long position) {
+  private record Held(CommittedOffset offset, long sinceMs, long position, boolean isSpare) {
     Retention.Since since() {
       return new Retention.Since(sinceMs, offset.commitTimestampMs());
     }
@@ -134,6 +140,7 @@ final class GroupOffsets implements GroupTable.Offsets {
     if (offsets != null) {
       count(record.partition(), offsets.remove(record.partition()), -1);
       if (offsets.isEmpty()) {
+        markSpareGroup(record.groupId(), false);
         keyBytes -= HeapSizes.ofOffsetsEntry(record.groupId());
         committed.remove(record.groupId());
       }
@@ -173,7 +180,8 @@ final class GroupOffsets implements GroupTable.Offsets {
     if (offsets.isEmpty()) {
       keyBytes += HeapSizes.ofOffsetsEntry(record.groupId());
     }
-    Held held = new Held(record.value().orElseThrow(), nowMs, position);
+    markSpareGroup(record.groupId(), false);
+    Held held = new Held(record.value().orElseThrow(), nowMs, position, false);
     Held before = offsets.put(record.partition(), held);
     count(record.partition(), before, -1);
     count(record.partition(), held, 1);
@@ -183,10 +191,16 @@ final class GroupOffsets implements GroupTable.Offsets {
    * @param held null for none
    */
   private void count(TopicPartition partition, Held held, int sign) {
-    if (held != null) {
+    if (held != null && held.isSpare()) {
+      spareBytes += sign * bytesOf(partition, held);
+    } else if (held != null) {
       keyBytes += sign * HeapSizes.ofOffset(partition);
       metadataBytes += sign * HeapSizes.ofText(held.offset().metadata());
     }
+  }
+
+  private static long bytesOf(TopicPartition partition, Held held) {
+    return HeapSizes.ofOffset(partition) + HeapSizes.ofText(held.offset().metadata());
   }
 
   @Override
@@ -205,7 +219,7 @@ final class GroupOffsets implements GroupTable.Offsets {
             .flatMap(records -> records)
             .mapToLong(GroupOffsets::bytesOfUncommitted)
             .sum();
-    return new HeapUse(keyBytes + newGroupBytes, metadataBytes + uncommittedBytes);
+    return new HeapUse(keyBytes + newGroupBytes, metadataBytes + uncommittedBytes, 0, spareBytes);
   }
 
   private static long bytesOfUncommitted(OffsetRecord record) {
@@ -395,16 +409,16 @@ final class GroupOffsets implements GroupTable.Offsets {
   }
 
   /**
-   * The partitions whose offsets have expired (KIP-211). In a group without members, the retention
+   * The offsets whose retention time is over (KIP-211). In a group without members, the retention
    * time begins when the last one has left; in a group that never had members, with the latest
    * commit of the offset. In a group with members, only offsets of topics without a subscription
-   * expire.
+   * have such a time.
    */
-  NavigableSet<TopicPartition> expired(Group group, Moment moment) {
-    NavigableSet<TopicPartition> expired = new TreeSet<>();
+  Map<TopicPartition, CommittedOffset> overdue(Group group, Moment moment) {
+    Map<TopicPartition, CommittedOffset> overdue = new TreeMap<>();
     Optional<Set<String>> inUse = group.topicsInUse();
     if (inUse.isEmpty()) {
-      return expired;
+      return overdue;
     }
     String groupId = group.groupId();
     Optional<Retention.Since> emptySince = group.emptySince();
@@ -413,14 +427,14 @@ final class GroupOffsets implements GroupTable.Offsets {
       boolean wanted = inUse.get().contains(entry.getKey().topic());
       if (!wanted
           && !upcoming.contains(entry.getKey())
-          && isExpired(entry.getValue(), emptySince, moment)) {
-        expired.add(entry.getKey());
+          && isOverdue(entry.getValue(), emptySince, moment)) {
+        overdue.put(entry.getKey(), entry.getValue().offset());
       }
     }
-    return expired;
+    return overdue;
   }
 
-  private boolean isExpired(Held held, Optional<Retention.Since> emptySince, Moment moment) {
+  private boolean isOverdue(Held held, Optional<Retention.Since> emptySince, Moment moment) {
     CommittedOffset offset = held.offset();
     if (offset.expireTimestampMs().isPresent()) {
       long committedMs = Math.max(0, offset.commitTimestampMs());
@@ -430,6 +444,45 @@ final class GroupOffsets implements GroupTable.Offsets {
     // An offset that is set long after the last member has left must not expire immediately.
     Retention.Since since = emptySince.map(held.since()::or).orElse(held.since());
     return retention.isOver(settings.offsetsRetentionMs(), since, moment);
+  }
+
+  /** These offsets of the group are spare, and no others; each until it is committed again. */
+  void markSpare(String groupId, Set<TopicPartition> spare) {
+    for (Map.Entry<TopicPartition, Held> entry : of(groupId).entrySet()) {
+      Held held = entry.getValue();
+      if (held.isSpare() != spare.contains(entry.getKey())) {
+        count(entry.getKey(), held, -1);
+        entry.setValue(new Held(held.offset(), held.sinceMs(), held.position(), !held.isSpare()));
+        count(entry.getKey(), entry.getValue(), 1);
+      }
+    }
+    markSpareGroup(groupId, !spare.isEmpty() && spare.size() == size(groupId));
+  }
+
+  private void markSpareGroup(String groupId, boolean isSpare) {
+    if (isSpare ? spareGroups.add(groupId) : spareGroups.remove(groupId)) {
+      long bytes = (isSpare ? 1 : -1) * HeapSizes.ofOffsetsEntry(groupId);
+      keyBytes -= bytes;
+      spareBytes += bytes;
+    }
+  }
+
+  @Override
+  public boolean areAllSpare(String groupId) {
+    return spareGroups.contains(groupId);
+  }
+
+  /** The group's spare offsets together, with the time of the latest commit among them. */
+  Optional<Spare> spare(String groupId) {
+    long bytes = areAllSpare(groupId) ? HeapSizes.ofOffsetsEntry(groupId) : 0;
+    long timestampMs = 0;
+    for (Map.Entry<TopicPartition, Held> entry : of(groupId).entrySet()) {
+      if (entry.getValue().isSpare()) {
+        bytes += bytesOf(entry.getKey(), entry.getValue());
+        timestampMs = Math.max(timestampMs, entry.getValue().offset().commitTimestampMs());
+      }
+    }
+    return bytes == 0 ? Optional.empty() : Optional.of(new Spare(timestampMs, bytes));
   }
 
   /** A new list, in the order of the partitions. */

@@ -6,8 +6,9 @@
  * requests and passes them to the one of the group's partition. Its groups are in a {@code
  * GroupTable}, behind the interface {@code Group}; the folders {@code classic}, {@code consumer},
  * {@code share} and {@code streams} have the four kinds. Offsets are in {@code GroupOffsets};
- * {@code OffsetCommits} writes them, also within transactions, and {@code Deletions} removes them.
- * Loading, writing and waiting for the log are done by {@code io.gofka.coordinator.runtime}.
+ * {@code OffsetCommits} writes them, also within transactions, and {@code Deletions} removes them,
+ * on request or when {@code OffsetExpiry} says so. Loading, writing and waiting for the log are
+ * done by {@code io.gofka.coordinator.runtime}.
  *
  * <p>{@code message} has the requests, {@code table} what all kinds have in common, and {@code
  * epoch} what the three newer kinds share: epochs, sessions, the way of a member to its target

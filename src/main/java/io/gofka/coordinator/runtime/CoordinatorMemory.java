@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * when that has changed noticeably. An announcement makes the other kinds measure, because their
  * state is also loaded and expires without any request.
  *
+ * <p>Nothing is refused for the sake of {@link Spare} state. It has what the other state leaves of
+ * the limit, and its oldest parts are dropped when that shrinks.
+ *
  * <p>Measuring looks at all state, so it is done rarely; in between, what was admitted is added.
  */
 public final class CoordinatorMemory {
@@ -33,28 +36,33 @@ public final class CoordinatorMemory {
   private final long reserveBytes;
   private final Supplier<HeapUse> measure;
   private final LongConsumer announce;
+  private final LongConsumer dropSpare;
   private final Map<String, Long> otherKinds = new TreeMap<>();
   private long availableBytes;
   private long announcedBytes;
   private HeapUse measured = HeapUse.NONE;
   private long admittedBytes;
+  private long spareBytes;
   private long nextMeasureMs = Long.MIN_VALUE;
   private final WarningInterval warningInterval = new WarningInterval(WARNING_INTERVAL_MS);
 
-  /** For a kind that is alone on its heap. */
+  /** For a kind that is alone on its heap, and drops no spare state. */
   public CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure) {
-    this(limitBytes, measure, bytes -> {});
+    this(limitBytes, measure, bytes -> {}, bytes -> {});
   }
 
   /**
    * @param measure the sum of {@link StateMachine#heapUse}
    * @param announce passes the used bytes to {@link #onOtherKind} of the other kinds
+   * @param dropSpare frees so many bytes, after the step in which it is called
    */
-  CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure, LongConsumer announce) {
+  public CoordinatorMemory(
+      long limitBytes, Supplier<HeapUse> measure, LongConsumer announce, LongConsumer dropSpare) {
     this.limitBytes = limitBytes;
     this.reserveBytes = limitBytes / 4;
     this.measure = measure;
     this.announce = announce;
+    this.dropSpare = dropSpare;
     this.availableBytes = limitBytes;
   }
 
@@ -69,12 +77,14 @@ public final class CoordinatorMemory {
     if (nowMs >= nextMeasureMs) {
       measure(nowMs);
     }
+    maybeDropSpare();
   }
 
   private void measure(long nowMs) {
     nextMeasureMs = nowMs + MEASURE_INTERVAL_MS;
     measured = measure.get();
     admittedBytes = 0;
+    spareBytes = measured.spareBytes();
     announceChange();
   }
 
@@ -92,7 +102,8 @@ public final class CoordinatorMemory {
       return true;
     }
     // Much of what was admitted may be gone already, such as transactions that have ended.
-    if (step.nowMs() >= nextMeasureMs || (!fits(more) && admittedBytes > reserveBytes / 16)) {
+    boolean isTight = !fits(more) || (spareBytes > 0 && excessBytes() + more.totalBytes() > 0);
+    if (step.nowMs() >= nextMeasureMs || (isTight && admittedBytes > reserveBytes / 16)) {
       measure(step.nowMs());
       if (availableBytes < limitBytes && !fits(more)) {
         announce.accept(announcedBytes); // The other kinds may have shrunk.
@@ -101,12 +112,27 @@ public final class CoordinatorMemory {
     if (fits(more)) {
       admittedBytes += more.totalBytes();
       announceChange();
+      maybeDropSpare();
       return true;
     }
     if (warningInterval.tryBegin(step.nowMs())) {
       step.warn("Too little memory, " + refusal(what).getMessage());
     }
     return false;
+  }
+
+  /** What all state together has above the limit. */
+  private long excessBytes() {
+    return measured.totalBytes() + admittedBytes + spareBytes - availableBytes;
+  }
+
+  /** Frees more than is needed, because finding the oldest parts looks at all state. */
+  private void maybeDropSpare() {
+    if (spareBytes > 0 && excessBytes() > 0) {
+      long bytes = Math.min(spareBytes, excessBytes() + reserveBytes / 8);
+      spareBytes -= bytes;
+      dropSpare.accept(bytes);
+    }
   }
 
   private boolean fits(HeapUse more) {

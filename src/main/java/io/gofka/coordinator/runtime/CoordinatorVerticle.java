@@ -80,7 +80,8 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
               led.values().stream()
                   .map(one -> one.coordinator.heapUse())
                   .reduce(HeapUse.NONE, HeapUse::plus),
-          this::announceMemory);
+          this::announceMemory,
+          bytes -> context.runOnContext(later -> dropSpare(bytes)));
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
 
@@ -351,6 +352,15 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
 
   private void announceMemory(long bytes) {
     bus.announce(RuntimeAddresses.MEMORY_USED, new MemoryUsed(settings.topic(), bytes));
+  }
+
+  /** The oldest parts, whichever partitions have them. */
+  private void dropSpare(long bytes) {
+    List<Led<R, M>> all = List.copyOf(led.values());
+    long untilMs =
+        Spare.dropUntil(
+            all.stream().flatMap(one -> one.coordinator.spare().stream()).toList(), bytes);
+    all.forEach(one -> one.coordinator.tell((machine, step) -> machine.dropSpare(step, untilMs)));
   }
 
   private void onMemoryUsed(MemoryUsed used) {

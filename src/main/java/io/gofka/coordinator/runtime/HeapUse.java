@@ -9,12 +9,17 @@ package io.gofka.coordinator.runtime;
  *     metadata, open transactions and state batches
  * @param extensionBytes of what existing keys gain and then keep: the state that a group has since
  *     its first member, and the leader epochs of a share partition
+ * @param spareBytes of the {@link Spare} state, which the other figures leave out
  */
-public record HeapUse(long keyBytes, long valueBytes, long extensionBytes) {
+public record HeapUse(long keyBytes, long valueBytes, long extensionBytes, long spareBytes) {
   public static final HeapUse NONE = new HeapUse(0, 0);
 
   public HeapUse(long keyBytes, long valueBytes) {
     this(keyBytes, valueBytes, 0);
+  }
+
+  public HeapUse(long keyBytes, long valueBytes, long extensionBytes) {
+    this(keyBytes, valueBytes, extensionBytes, 0);
   }
 
   public static HeapUse ofExtensions(long bytes) {
@@ -33,9 +38,11 @@ public record HeapUse(long keyBytes, long valueBytes, long extensionBytes) {
     return new HeapUse(
         keyBytes + other.keyBytes,
         valueBytes + other.valueBytes,
-        extensionBytes + other.extensionBytes);
+        extensionBytes + other.extensionBytes,
+        spareBytes + other.spareBytes);
   }
 
+  /** Without the spare state. */
   public long totalBytes() {
     return keyBytes + valueBytes + extensionBytes;
   }

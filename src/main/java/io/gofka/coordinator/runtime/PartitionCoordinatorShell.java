@@ -224,6 +224,10 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
     return question.apply(core.machine());
   }
 
+  List<Spare> spare() {
+    return state == State.ACTIVE ? core.machine().spare() : List.of();
+  }
+
   /** Passes on an event that needs no answer. */
   void tell(BiConsumer<M, Step<R>> event) {
     performIfActive(active -> active.onEvent(event, now()));

@@ -2,6 +2,7 @@ package io.gofka.coordinator.runtime;
 
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.protocol.record.EndTxnMarker;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -62,6 +63,14 @@ public interface StateMachine<R> {
   default HeapUse heapUse() {
     return HeapUse.NONE;
   }
+
+  /** The state that {@link HeapUse#spareBytes} counts. May look at all keys. */
+  default List<Spare> spare() {
+    return List.of();
+  }
+
+  /** The memory of the spare state that was last used at this time or earlier is needed. */
+  default void dropSpare(Step<R> step, long untilTimestampMs) {}
 
   /** When {@link #onTick} is due next, in monotonic ms; empty when there is nothing to wait for. */
   default OptionalLong nextDeadlineMs() {

@@ -4,13 +4,22 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import java.util.List;
 
-/** Asks for the high watermarks of partitions; answered in the same order. */
-public record FindEndOffsets(List<PartitionId> partitions) {
+/** Asks for the offsets at one end of partitions; answered in the same order. */
+public record FindEndOffsets(List<PartitionId> partitions, End end) {
   /** In one request to another broker. */
   public static final int MAX_PARTITIONS = 10_000;
 
+  public enum End {
+    HIGH_WATERMARK,
+    LOG_START
+  }
+
   public FindEndOffsets {
     partitions = List.copyOf(partitions);
+  }
+
+  public FindEndOffsets(List<PartitionId> partitions) {
+    this(partitions, End.HIGH_WATERMARK);
   }
 
   /**

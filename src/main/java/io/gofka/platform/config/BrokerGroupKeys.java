@@ -48,7 +48,8 @@ public final class BrokerGroupKeys {
       OFFSET_KEYS.add(
           ofInt("offsets.retention.minutes", 10_080, atLeast(1)),
           "Time for which the committed offsets of a group are kept after its last member has"
-              + " left, or after the commit if the group has no members.");
+              + " left, or after the commit if the group has no members. Unless this is set, an"
+              + " offset is also kept until its record is deleted, or its memory is needed.");
 
   public static final ConfigKey<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS =
       OFFSET_KEYS.add(

@@ -36,6 +36,7 @@ import io.gofka.coordinator.runtime.Effect.Report;
 import io.gofka.coordinator.runtime.Effect.Write;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.RuntimeNode;
+import io.gofka.coordinator.runtime.Spare;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
@@ -101,6 +102,7 @@ public final class CoordinatorDriver {
   private final Deque<Write<GroupRecord>> inFlight = new ArrayDeque<>();
   private final List<Ask<GroupRecord, ?, ?>> questions = new ArrayList<>();
   private final List<String> reports = new ArrayList<>();
+  private final Deque<Long> toDrop = new ArrayDeque<>();
   private CoordinatorCore<GroupRecord, GroupCoordinator> core;
   private long nowMs = 1_000_000;
   private long wallClockAheadMs = WALL_CLOCK_AHEAD_MS;
@@ -133,7 +135,8 @@ public final class CoordinatorDriver {
             new ClusterView(() -> image, new EffectiveConfigs(settings.broker(), 1)),
             new StoryStore()),
         settings.offsetsCommitTimeoutMs(),
-        new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
+        new CoordinatorMemory(
+            limitBytes, () -> core.machine().heapUse(), bytes -> {}, toDrop::add));
   }
 
   /** A coordinator with this much memory takes over. */
@@ -620,6 +623,10 @@ public final class CoordinatorDriver {
     }
     if (!holding) {
       releaseAppends();
+    }
+    if (!toDrop.isEmpty()) {
+      long untilMs = Spare.dropUntil(core().spare(), toDrop.remove());
+      perform(core.onEvent((groups, step) -> groups.dropSpare(step, untilMs), now()));
     }
   }
 }

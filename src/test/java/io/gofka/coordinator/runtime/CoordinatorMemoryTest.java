@@ -26,7 +26,9 @@ class CoordinatorMemoryTest {
     private final CoordinatorMemory memory;
 
     Kind(String topic) {
-      memory = new CoordinatorMemory(LIMIT_BYTES, () -> state, bytes -> announce(topic, bytes));
+      memory =
+          new CoordinatorMemory(
+              LIMIT_BYTES, () -> state, bytes -> announce(topic, bytes), bytes -> {});
     }
 
     private void announce(String topic, long bytes) {

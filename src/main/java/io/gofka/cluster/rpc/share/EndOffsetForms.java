@@ -7,7 +7,9 @@ import io.gofka.cluster.rpc.proto.EndOffsetsReply;
 import io.gofka.cluster.rpc.proto.EndOffsetsRequest;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.FindEndOffsets;
+import io.gofka.log.message.FindEndOffsets.End;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -19,6 +21,7 @@ public final class EndOffsetForms
   public EndOffsetsRequest request(FindEndOffsets question) {
     return EndOffsetsRequest.newBuilder()
         .addAllPartitions(Forms.partitionIds(question.partitions()))
+        .setWantsLogStarts(question.end() == End.LOG_START)
         .build();
   }
 
@@ -26,12 +29,13 @@ public final class EndOffsetForms
   public FindEndOffsets question(EndOffsetsRequest request) {
     return new FindEndOffsets(
         Forms.partitionIds(
-            request.getPartitionsList(), FindEndOffsets.MAX_PARTITIONS, "end offsets"));
+            request.getPartitionsList(), FindEndOffsets.MAX_PARTITIONS, "end offsets"),
+        request.getWantsLogStarts() ? End.LOG_START : End.HIGH_WATERMARK);
   }
 
   @Override
   public EndOffsetsReply reply(List<EndOffset> ends) {
-    EndOffsetsReply.Builder reply = EndOffsetsReply.newBuilder();
+    EndOffsetsReply.Builder reply = EndOffsetsReply.newBuilder().setKnowsLogStarts(true);
     for (EndOffset end : ends) {
       reply
           .addErrorCodes(end.error().code())
@@ -52,6 +56,9 @@ public final class EndOffsetForms
       throw Refusals.read(reply.getRefusal());
     }
     int expected = question.partitions().size();
+    if (question.end() == End.LOG_START && !reply.getKnowsLogStarts()) {
+      return Collections.nCopies(expected, EndOffset.failed(ErrorCode.UNSUPPORTED_VERSION));
+    }
     if (reply.getOffsetsCount() != expected
         || reply.getErrorCodesCount() != expected
         || reply.getLeaderEpochsCount() != expected) {

@@ -6,6 +6,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.log.message.FindEndOffsets;
+import io.gofka.log.message.FindEndOffsets.End;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.LogAddresses;
@@ -29,7 +30,10 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** Finds the end offsets of partitions at their leaders, for the lag of groups. */
+/**
+ * Finds the end offsets of partitions at their leaders, for the lag of groups and the expiry of
+ * their offsets.
+ */
 public final class EndOffsetsShell {
   private final Bus bus;
   private final BrokerBus brokers;
@@ -45,7 +49,10 @@ public final class EndOffsetsShell {
 
   /** See {@link GroupAddresses#END_OFFSETS}. */
   public Future<List<EndOffset>> find(FindEndOffsets asked) {
-    return split(asked.partitions(), new Topics(image.get())::leader, this::askBroker);
+    return split(
+        asked.partitions(),
+        new Topics(image.get())::leader,
+        (leader, partitions) -> askBroker(leader, new FindEndOffsets(partitions, asked.end())));
   }
 
   /** See {@link GroupAddresses#END_OFFSETS_HERE}. */
@@ -54,7 +61,7 @@ public final class EndOffsetsShell {
     return split(
         asked.partitions(),
         partition -> shards.of(topics.name(partition), partition.partition()),
-        (shard, partitions) -> askShard(shard, partitions, topics));
+        (shard, partitions) -> askShard(shard, partitions, asked.end(), topics));
   }
 
   /** Looks a topic up once for partitions that follow each other. */
@@ -87,19 +94,20 @@ public final class EndOffsetsShell {
     }
   }
 
-  private Future<List<EndOffset>> askBroker(int leader, List<PartitionId> partitions) {
+  private Future<List<EndOffset>> askBroker(int leader, FindEndOffsets asked) {
     if (leader == PartitionImage.NO_LEADER) {
       return Future.failedFuture(new ApiException(ErrorCode.LEADER_NOT_AVAILABLE, "no leader"));
     }
-    return brokers.request(
-        leader, GroupAddresses.END_OFFSETS_HERE, new FindEndOffsets(partitions), this::findHere);
+    return brokers.request(leader, GroupAddresses.END_OFFSETS_HERE, asked, this::findHere);
   }
 
-  private Future<List<EndOffset>> askShard(int shard, List<PartitionId> partitions, Topics topics) {
+  private Future<List<EndOffset>> askShard(
+      int shard, List<PartitionId> partitions, End end, Topics topics) {
+    long wanted = end == End.LOG_START ? FindOffsets.EARLIEST : FindOffsets.LATEST;
     List<FindOffsets.Query> queries = new ArrayList<>(partitions.size());
     for (PartitionId id : partitions) {
       var named = new TopicIdPartition(id.topicId(), topics.name(id), id.partition());
-      queries.add(new FindOffsets.Query(named, -1, FindOffsets.LATEST));
+      queries.add(new FindOffsets.Query(named, -1, wanted));
     }
     return bus.request(
             LogAddresses.LOG_FIND_OFFSETS.at(shard),

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Settings of the group coordinator; times in ms.
  *
  * @param offsetsRetentionMs {@code offsets.retention.minutes}: how long offsets are kept after the
- *     last member has left the group
+ *     last member has left the group; at least that long unless {@link #isOffsetsRetentionSet}
  * @param offsetsRetentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
  * @param offsetsCommitTimeoutMs {@code offsets.commit.timeout.ms}: how long a request waits for the
  *     in-sync replicas
@@ -60,5 +60,9 @@ public record GroupSettings(
         config.get(GROUP_MAX_SESSION_TIMEOUT_MS),
         config.get(GROUP_MAX_SIZE),
         config);
+  }
+
+  public boolean isOffsetsRetentionSet() {
+    return broker.isSet(OFFSETS_RETENTION_MINUTES);
   }
 }

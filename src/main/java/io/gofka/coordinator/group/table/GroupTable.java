@@ -36,6 +36,9 @@ public final class GroupTable {
 
     void forEachGroupId(Consumer<String> action);
 
+    /** Whether the group has offsets, and keeps them only while their memory isn't needed. */
+    boolean areAllSpare(String groupId);
+
     /** An estimate of the memory of the offsets. */
     HeapUse heapUse();
   }
@@ -102,11 +105,25 @@ public final class GroupTable {
   public HeapUse heapUse() {
     long groupBytes = 0;
     long valueBytes = 0;
+    long spareBytes = 0;
     for (Group group : groups.values()) {
-      groupBytes += HeapSizes.ofGroup(group.groupId());
-      valueBytes += group.heapBytes();
+      long spare = spareBytes(group);
+      if (spare > 0) {
+        spareBytes += spare;
+      } else {
+        groupBytes += HeapSizes.ofGroup(group.groupId());
+        valueBytes += group.heapBytes();
+      }
     }
-    return offsets.heapUse().plus(new HeapUse(0, valueBytes, groupBytes));
+    return offsets.heapUse().plus(new HeapUse(0, valueBytes, groupBytes, spareBytes));
+  }
+
+  /** The memory of a group that stays only for its spare offsets, without these; otherwise 0. */
+  public long spareBytes(Group group) {
+    String groupId = group.groupId();
+    return offsets.areAllSpare(groupId) && group.mayExpire() && groups.containsKey(groupId)
+        ? HeapSizes.ofGroup(groupId) + group.heapBytes()
+        : 0;
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.cluster.rpc.share.EndOffsetForms;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
@@ -91,6 +92,21 @@ class BrokerCallsTest {
 
     assertEquals(ofOne, ask(1, GroupAddresses.END_OFFSETS_HERE, ENDS));
     assertEquals(ofTwo, ask(2, GroupAddresses.END_OFFSETS_HERE, ENDS));
+  }
+
+  @Test
+  void highWatermarksOfAnOlderBrokerAreNotTakenForLogStarts() {
+    var starts = new FindEndOffsets(ENDS.partitions(), FindEndOffsets.End.LOG_START);
+    List<EndOffset> found = List.of(new EndOffset(ErrorCode.NONE, 7, 8));
+    answers(two, GroupAddresses.END_OFFSETS_HERE, starts, found);
+    assertEquals(found, ask(2, GroupAddresses.END_OFFSETS_HERE, starts));
+
+    var forms = new EndOffsetForms();
+    var older = forms.reply(found).toBuilder().clearKnowsLogStarts().build();
+
+    assertEquals(found, forms.answer(older, ENDS));
+    assertEquals(
+        List.of(EndOffset.failed(ErrorCode.UNSUPPORTED_VERSION)), forms.answer(older, starts));
   }
 
   @Test

@@ -194,7 +194,8 @@ public abstract class LossScenario {
     long oldMs = System.currentTimeMillis() - Duration.ofDays(10).toMillis();
     String old = "{\"key\":\"k\",\"value\":\"v\",\"timestamp\":" + oldMs + "}\n";
     Path file = Files.writeString(files.resolve("old.json"), old + old + "{\"value\":\"new\"}\n");
-    Path table = Files.writeString(files.resolve("old.csv"), "key,value,timestamp\nk,v," + oldMs);
+    Path table =
+        Files.writeString(files.resolve("old.csv"), "key,value,time\nk,v,2020-01-01T00:00Z");
     Path text = Files.writeString(files.resolve("old.txt"), "v\n");
     gofka("topics create week");
 

@@ -228,6 +228,7 @@ final class DiskSteps {
     Map<String, String> settings = main.ownSettings(Site.topic(topic.name));
     main.deleteTopic(topic.name);
     main.createTopic(topic.name, partitions, settings);
+    empty.onConfigured(main.settings(topic.name));
     deployment.topics.put(topic.name, empty);
   }
 }

@@ -67,6 +67,8 @@ final class NodeSteps {
         () -> "the reassignment ends; " + main.attempt("tiered " + topic.name),
         () -> main.admin().listPartitionReassignments().reassignments().get().isEmpty());
     topic.onReplicaAdded();
+    main.awaitMetadata(); // The default of min.insync.replicas follows the number of replicas.
+    topic.onConfigured(deployment.home(topic.name).settings(topic.name));
     electLeaders();
     return true;
   }

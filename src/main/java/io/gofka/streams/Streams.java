@@ -86,7 +86,10 @@ public interface Streams {
    *
    * <p>A {@code null} key fails too, as {@link io.gofka.client.GofkaException.BadData}, where a key
    * is needed: from the function of {@code keyBy} or {@code aggregateBy}, in an inner join with a
-   * table, and in each operator with state, also in the table of a topic.
+   * table, and in each operator with state, also in the table of a topic. As any failure, it undoes
+   * what the record has done in other branches, so {@code filter} such records to drop them on
+   * purpose. If the policy gives up, a row without a group stays in its table, leaves its old
+   * group, and is only counted as skipped.
    *
    * <p>When the policy gives up a change of a table, the effect depends on what has failed:
    *

@@ -39,7 +39,7 @@ public record Element<K, V>(Datum<K> key, V value, long timestampMs, List<Header
   public void requireKey() {
     if (key == null) {
       throw new GofkaException.BadData(
-          "the record has no key. Give it one, as with keyBy, or leave such records out by app.onFailure(…)",
+          "the record has no key. Give it one, as with keyBy, or filter such records out. For the table of a topic, set app.onFailure(…)",
           null);
     }
   }

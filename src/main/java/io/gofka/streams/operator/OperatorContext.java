@@ -61,6 +61,8 @@ public interface OperatorContext {
 
   void countLate(Element<?, ?> record);
 
+  void countSkipped();
+
   /** For what an operator keeps outside its state: runs if the current step is undone. */
   void onUndo(Runnable action);
 

@@ -84,7 +84,9 @@ public final class Tables {
       Update<V> update = record.value();
       Datum<G> from = groupOf.apply(update.before());
       Datum<G> to = groupOf.apply(update.after());
-      if (update.after() != null) {
+      if (to == null && update.after() != null && context.givesUp()) {
+        context.countSkipped(); // A failure would leave the old row in the table and its group.
+      } else if (update.after() != null) {
         Element.requireComputed(to);
       }
       if (to != null && context.givesUp()) {

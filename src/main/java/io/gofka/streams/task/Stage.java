@@ -525,7 +525,8 @@ final class Stage implements OperatorContext {
     return operator.wallClockExpiry();
   }
 
-  void countSkipped() {
+  @Override
+  public void countSkipped() {
     task.drops.countSkipped(node, task.now());
   }
 

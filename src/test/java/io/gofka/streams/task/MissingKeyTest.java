@@ -91,6 +91,21 @@ class MissingKeyTest {
   }
 
   @Test
+  void skippedRowWithoutAGroupLeavesItsOldGroup() {
+    var rows = app.onFailure(FailurePolicy.skip()).table(IN);
+    var groups =
+        rows.aggregateBy("groups", MissingKeyTest::keyOf, Codec.string(), Aggregate.count());
+    var driver = TestDriver.start(app, Instant.EPOCH, 1);
+
+    driver.send(IN.record("a", "x"));
+    driver.send(IN.record("a", "none"));
+
+    assertEquals(Optional.of("none"), driver.get(rows, "a").await().indefinitely());
+    assertEquals(Optional.of(0L), driver.get(groups, "x").await().indefinitely());
+    assertEquals(1, driver.status().tasks().stream().mapToLong(StreamsStatus.Task::skipped).sum());
+  }
+
+  @Test
   void rowThatAnEarlierVersionHasStoredWithoutAGroupCanChange() {
     app.table(IN)
         .filter(row -> keyOf(row) != null)

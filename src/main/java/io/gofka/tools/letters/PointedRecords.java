@@ -124,11 +124,13 @@ final class PointedRecords {
   }
 
   /**
-   * A topic that was created again has other records at the same offsets. A restored or mirrored
-   * topic may have another id too, but its records are older than their letters.
+   * A topic that was created again has other records at the same offsets. A letter of Apache Kafka
+   * has no topic id, so only its time can tell.
    */
   private boolean isOf(Letter letter, KafkaRecord<byte[], byte[]> record) {
-    return letter.pointer().orElseThrow().topicId().equals(Optional.of(topic.id().toString()))
-        || record.timestamp().toEpochMilli() <= letter.timestampMs();
+    Optional<String> topicId = letter.pointer().orElseThrow().topicId();
+    return topicId
+        .map(topic.id().toString()::equals)
+        .orElseGet(() -> record.timestamp().toEpochMilli() <= letter.timestampMs());
   }
 }

@@ -150,10 +150,10 @@ class AutomaticDeadLettersTest {
     assertTrue(plan.contains("Sends 1 letter") && plan.contains("which are deleted"), plan);
 
     gofka(GUARDED, 0, "topics delete --yes " + jobs);
-    KafkaClients.createTopic(GUARDED.admin(), jobs, 1, Map.of());
+    KafkaClients.createTopic(GUARDED.admin(), jobs, 1, Map.of("retention.ms", "-1"));
     var producer = GUARDED.producer(Map.of());
     for (String value : List.of("c", "d")) {
-      producer.send(new ProducerRecord<>(jobs, value)).get();
+      producer.send(new ProducerRecord<>(jobs, 0, 1L, "older than the letters", value)).get();
     }
 
     gofka(GUARDED, 1, "records send-back --yes " + dead);

@@ -181,7 +181,12 @@ class CommandLineIT {
     assertEquals(
         List.of("", "No match among 300 records."), List.of(none.out(), none.err().strip()));
     String told =
-        shell.out("gofka consume " + from + " --json | gofka produce " + to + " --json -z zstd --allow-old-records");
+        shell.out(
+            "gofka consume "
+                + from
+                + " --json | gofka produce "
+                + to
+                + " --json -z zstd --allow-old-records");
 
     assertEquals(
         new JsonObject().put("topic", to).put("sent", 300).put("failed", 0).put("unknown", 0),

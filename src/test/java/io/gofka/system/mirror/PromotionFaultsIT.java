@@ -70,7 +70,8 @@ class PromotionFaultsIT {
         "all partitions are copied",
         () ->
             both.mirror("promote", "old", "--force", "--dry-run")
-                .matches("With Kafka's clients, a share group without.*\nThe source last.*\nPromote 2 (?s).*"));
+                .matches(
+                    "With Kafka's clients, a share group without.*\nThe source last.*\nPromote 2 (?s).*"));
     Broker source = both.source.nodes().get(0);
     source.pause();
     assertPrints(new CommandLineCalls(), 1, "--timeout 6", "the source may be gone");

@@ -2,6 +2,7 @@ package io.gofka.tools.doctor.cluster;
 
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.ShellCommand;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Words;
 import io.gofka.tools.admin.ClusterDescription;
@@ -86,12 +87,14 @@ final class ReplicaChecks {
     boolean takesTwo = brokers == 2 && !topics(topics, it -> it.replicas().size() == 1).isEmpty();
     int factor = takesTwo ? 2 : ENOUGH_REPLICAS;
     List<String> names = topics(topics, it -> it.replicas().size() < factor);
-    String words =
-        names.stream().anyMatch(name -> name.startsWith("-"))
-            ? "--replicas " + factor + " -- " + String.join(" ", names)
-            : String.join(" ", names) + " --replicas " + factor;
-    return "%s 'gofka topics set-replicas %s'."
-        .formatted(brokers >= factor ? "Run" : "With three brokers or more, run", words);
+    ShellCommand command = ShellCommand.of("gofka topics set-replicas");
+    for (String name : names) {
+      command = command.followedBy("%s", name);
+    }
+    return "%s %s."
+        .formatted(
+            brokers >= factor ? "Run" : "With three brokers or more, run",
+            command.followedBy("--replicas %s", factor).inQuotes());
   }
 
   private static void judgeLeaders(ClusterFacts facts, List<TopicLayout> topics, Verdict verdict) {

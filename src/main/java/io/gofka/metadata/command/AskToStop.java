@@ -25,15 +25,9 @@ public record AskToStop(String nodeId, Kind kind) {
    *
    * @param obstacle why the node should wait, as a sentence without the full stop; empty when it
    *     may stop
-   * @param harm what the stop does that no waiting prevents, likewise; empty for nothing. The node
-   *     itself adds it.
    */
-  public record Answer(String obstacle, String harm) {
+  public record Answer(String obstacle) {
     public static final Answer GO = new Answer("");
-
-    public Answer(String obstacle) {
-      this(obstacle, "");
-    }
 
     public boolean mayStop() {
       return obstacle.isEmpty();
@@ -56,4 +50,7 @@ public record AskToStop(String nodeId, Kind kind) {
       return MAX_WAIT_MS;
     }
   }
+
+  /** Asks what the stop of this node does that no waiting prevents. */
+  public record Harm() {}
 }

@@ -35,6 +35,10 @@ public final class CommandAddresses {
   public static final Address<AskToStop.Await, AskToStop.Answer> BEFORE_STOP =
       new Address<>("metadata.before-stop");
 
+  /** A sentence without the full stop; empty for no harm. Answered by BeforeStopVerticle. */
+  public static final Address<AskToStop.Harm, String> STOP_HARM =
+      new Address<>("metadata.stop-harm");
+
   /** Waits for the permit that an advice lacks, if any. Answered by BeforeStopVerticle. */
   public static final Address<AskToStop.Stopping, AskToStop.Answer> STOPPING =
       new Address<>("metadata.stopping");

@@ -54,7 +54,8 @@ public final class BeforeStopVerticle extends BusVerticle {
   @Override
   public Future<?> start() {
     return handlers
-        .serve(CommandAddresses.BEFORE_STOP, request -> await(request).compose(this::withHarm))
+        .serve(CommandAddresses.BEFORE_STOP, this::await)
+        .compose(next -> handlers.serve(CommandAddresses.STOP_HARM, _ -> harm()))
         .compose(next -> handlers.serve(CommandAddresses.STOPPING, stopping -> onStopping()));
   }
 
@@ -76,10 +77,9 @@ public final class BeforeStopVerticle extends BusVerticle {
         .andThen(answered -> advice.onAnswered(deadlineMs, clock.nowMs()));
   }
 
-  private Future<Answer> withHarm(Answer answer) {
+  private Future<String> harm() {
     return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
-        .map(image -> new Answer(answer.obstacle(), StopRules.harm(image, nodeId)))
-        .otherwise(answer);
+        .map(image -> StopRules.harm(image, nodeId));
   }
 
   private Future<Answer> onStopping() {

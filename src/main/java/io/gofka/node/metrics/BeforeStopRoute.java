@@ -65,7 +65,7 @@ final class BeforeStopRoute {
     return bus.request(
             CommandAddresses.BEFORE_STOP,
             new AskToStop.Await(seconds.getAsInt() * 1_000, kind(request)))
-        .map(BeforeStopRoute::answer)
+        .compose(answer -> harm().map(harm -> answer(answer, harm)))
         .otherwise(cause -> new Answer(503, "not known: " + cause.getMessage()))
         .onComplete(done -> vertx.cancelTimer(signs));
   }
@@ -80,8 +80,14 @@ final class BeforeStopRoute {
     return own ? AskToStop.Kind.PERMIT : AskToStop.Kind.ADVICE;
   }
 
-  private static Answer answer(AskToStop.Answer answer) {
-    String harm = answer.harm().isEmpty() ? "" : "\n" + answer.harm();
+  /** As a further line, or empty. */
+  private Future<String> harm() {
+    return bus.request(CommandAddresses.STOP_HARM, new AskToStop.Harm())
+        .map(harm -> harm.isEmpty() ? "" : "\n" + harm)
+        .otherwise("");
+  }
+
+  private static Answer answer(AskToStop.Answer answer, String harm) {
     return answer.mayStop()
         ? new Answer(200, "the node may stop" + harm)
         : new Answer(503, "the node should not stop yet: " + answer.obstacle() + harm);

@@ -9,6 +9,7 @@ import io.gofka.protocol.Wire;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.RequestHeader;
 import io.gofka.protocol.message.ResponseHeader;
+import io.gofka.system.process.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -19,6 +20,10 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +85,8 @@ public final class ScriptedNode {
 
   /** At a port that a node had before. */
   public ScriptedNode(Vertx vertx, int port, Consumer<Asked> script) throws Exception {
+    // A closed server keeps its port until its event loop selects again.
+    Await.until("port " + port + " is free", () -> isFree(port));
     server =
         await(
             vertx
@@ -89,6 +96,14 @@ public final class ScriptedNode {
                         .setReceiveBufferSize(RECEIVE_BYTES))
                 .connectHandler(socket -> serve(socket, script))
                 .listen(port, "127.0.0.1"));
+  }
+
+  private static boolean isFree(int port) throws IOException {
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (BindException inUse) {
+      return false;
+    }
   }
 
   /** Takes no more connections, and breaks those that it has. */

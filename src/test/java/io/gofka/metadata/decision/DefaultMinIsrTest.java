@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.Uuids;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.image.BrokerFacts;
 import io.gofka.metadata.image.ClusterImage;
@@ -36,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -49,9 +49,10 @@ class DefaultMinIsrTest {
 
   private final ClusterConfig config = new ClusterConfig(BrokerConfig.DEFAULTS);
   private final TopicRules rules = new TopicRules(config);
-  private final ConfigDecisions configs = new ConfigDecisions(config, Uuids::random);
+  private long ids;
+  private final ConfigDecisions configs = new ConfigDecisions(config, this::nextId);
   private final TopicDecisions topics =
-      new TopicDecisions(config, new PartitionDecisions(config, new Random(1)), Uuids::random);
+      new TopicDecisions(config, new PartitionDecisions(config, new Random(1)), this::nextId);
   private DefaultMinIsr defaults = new DefaultMinIsr(rules, configs);
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean storesDefaults = true;
@@ -159,6 +160,10 @@ class DefaultMinIsrTest {
   private List<Integer> minimaOfOneTwoAndThreeReplicas() {
     IntStream.rangeClosed(1, 3).forEach(replicas -> create("t" + replicas, replicas));
     return List.of(minIsr("t1"), minIsr("t2"), minIsr("t3"));
+  }
+
+  private UUID nextId() {
+    return new UUID(7, ++ids);
   }
 
   @Test
@@ -301,7 +306,7 @@ class DefaultMinIsrTest {
   private void registerController(Map<String, VersionRange> features) {
     var controller =
         new ControllerImage(
-            9, "n9", Uuids.random(), List.of(), Optional.empty(), new TreeMap<>(features));
+            9, "n9", nextId(), List.of(), Optional.empty(), new TreeMap<>(features));
     propose(List.of(ToRecord.controller(controller)));
   }
 
@@ -360,7 +365,7 @@ class DefaultMinIsrTest {
    * that fails after a command's own entry.
    */
   @Test
-  void controllersOfBothReleasesTakeTurnsAtRandom() {
+  void controllersOfBothReleasesTakeTurns() {
     for (int seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
       image = ClusterImage.EMPTY;

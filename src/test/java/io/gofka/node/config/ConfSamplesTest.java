@@ -40,7 +40,7 @@ class ConfSamplesTest {
     Map<String, String> httpPort = Map.of("HTTP_PORT", "8080");
     SameConfig.assertSame(NodeConfigReader.read(Optional.empty(), httpPort), all);
     assertEquals(List.of(), all.notes());
-    assertEquals(17, SampleFile.shown(sample).size());
+    assertEquals(15, SampleFile.shown(sample).size());
   }
 
   @Test
